@@ -68,6 +68,18 @@ pub struct PartnerSight {
     pub asked_at: Option<Instant>,
     /// Whether it has answered that question.
     pub answers: bool,
+    /// The URL of the partner that all this is about.
+    pub(crate) url: Option<String>,
+    pub(crate) streak: Option<Streak>,
+}
+
+/// Questions in a row with the same outcome.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Streak {
+    pub(crate) answers: bool,
+    /// When the first outcome was known.
+    pub(crate) since: Instant,
+    pub(crate) count: u32,
 }
 
 impl PartnerSight {

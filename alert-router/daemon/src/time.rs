@@ -59,7 +59,7 @@ pub fn zone(now: Timestamp) -> Zone {
 
 /// The offsets of a zone. A machine without a battery boots in 1970, so `now` may be decades before
 /// the present.
-fn offsets(zone: &TimeZone, now: Timestamp) -> Zone {
+pub(crate) fn offsets(zone: &TimeZone, now: Timestamp) -> Zone {
     let from = now.min(EARLIEST_PRESENT);
     let Ok(start) = jiff::Timestamp::from_millisecond(from.0) else {
         return Zone::default();

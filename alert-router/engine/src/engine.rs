@@ -10,7 +10,7 @@ use crate::decision::Decision;
 use crate::event::{Event, Suppression};
 use crate::fault::{Fault, Part};
 use crate::names::{AlertKey, AttemptId, GroupId, TargetName};
-use crate::notification::Notification;
+use crate::notification::{Notification, NotifiedGroup};
 use crate::partner::{self, PartnerReport, PartnerView};
 use crate::plan::{self, Next};
 use crate::policy::Policy;
@@ -146,7 +146,7 @@ impl Engine {
         }
     }
 
-    /// Changes the policy. The state is kept. Apply [`Engine::event_for_policy`] next.
+    /// Changes the policy. The state is kept. Apply [`Engine::event_for_reload`] next.
     pub fn set_policy(&mut self, policy: Policy) {
         self.policy = policy;
         self.state.rebuild_index(&self.policy);
@@ -160,11 +160,19 @@ impl Engine {
         Self { commands, ..self }
     }
 
-    /// The event that announces the targets and senders of the policy.
+    /// The event of a start, which announces the targets and senders of the policy.
     pub fn event_for_policy(&self) -> Event {
         let targets = self.policy.targets.keys().cloned().collect();
         Event::Configured {
             targets,
+            senders: self.policy.expected_senders().cloned().collect(),
+        }
+    }
+
+    /// The event that announces the policy to an engine that has kept running.
+    pub fn event_for_reload(&self) -> Event {
+        Event::Reloaded {
+            targets: self.policy.targets.keys().cloned().collect(),
             senders: self.policy.expected_senders().cloned().collect(),
         }
     }
@@ -357,6 +365,23 @@ impl Engine {
         ))
     }
 
+    /// If a notification tells an end that is older than `late_after`, the time since which
+    /// Alertmanager must have been asked. The alert may fire again by now.
+    pub fn needs_comparison_since(&self, notification: &Notification) -> Option<Timestamp> {
+        let late_ms = i64::try_from(self.policy.late_after.as_millis()).ok()?;
+        let old_since = notification.at.shifted(-late_ms);
+        let old_end = |notified: &NotifiedGroup| {
+            let group = self.state.groups.get(&notified.group)?;
+            let is_old = group.ended_at()? <= old_since;
+            group
+                .episode
+                .closed_at
+                .filter(|_| is_old && !group.is_own())
+        };
+        let received_at = notification.groups.iter().filter_map(old_end).max()?;
+        Some(received_at.max(old_since))
+    }
+
     /// The alert whose graph belongs to a notification, if any.
     pub fn graph_subject(&self, notification: &Notification) -> Option<GraphSubject> {
         render::details::graph_subject(&self.state, notification)
@@ -458,8 +483,9 @@ impl Engine {
             .is_some_and(|sender| sender.ended.is_over(alert))
     }
 
-    /// Whether an alert of a sender ended without a webhook, as behind a silence. Alertmanager then
-    /// sends none about its return, because it believes that the router still has it.
+    /// Whether an alert of a sender ended without a webhook, as behind a silence, or with one that
+    /// came late. Alertmanager then sends none about its return, because it believes that the
+    /// router still has it.
     pub fn ended_unsent(&self, sender: &str, alert: &Alert) -> bool {
         self.state
             .senders

@@ -55,12 +55,19 @@ pub enum Event {
         /// The attempt of the notification.
         attempt: AttemptId,
     },
-    /// The router started, or its configuration was reloaded. A new target is sent the alerts that
-    /// fire.
+    /// The router has started. A new target is sent the alerts that fire.
     Configured {
         /// All targets.
         targets: Vec<TargetName>,
         /// Senders that must send webhooks regularly. For a new one the timeout starts now.
+        senders: Vec<String>,
+    },
+    /// The running router has a new configuration. This has the effects of [`Event::Configured`],
+    /// but it begins none of the waits that follow a start.
+    Reloaded {
+        /// All targets.
+        targets: Vec<TargetName>,
+        /// Senders that must send webhooks regularly.
         senders: Vec<String>,
     },
     /// A webhook about a new group was refused because the table of groups is full
@@ -72,7 +79,7 @@ pub enum Event {
         by_ms: i64,
     },
     /// A stopped target has answered a request that is no notification. This ends the alert about
-    /// it. To have it only tried again, apply [`Event::Configured`].
+    /// it. To have it only tried again, apply [`Event::Reloaded`].
     Resumed {
         /// The target.
         target: TargetName,
@@ -220,6 +227,7 @@ impl Event {
             Self::Answered { .. } => "answered",
             Self::Interrupted { .. } => "interrupted",
             Self::Configured { .. } => "configured",
+            Self::Reloaded { .. } => "reloaded",
             Self::TableFull => "table-full",
             Self::ClockSet { .. } => "clock-set",
             Self::Resumed { .. } => "resumed",

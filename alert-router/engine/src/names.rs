@@ -103,4 +103,3 @@ pub(crate) fn hash_number<'a>(parts: impl IntoIterator<Item = &'a str>) -> u64 {
 pub(crate) fn alert_hash(fingerprint: &str) -> u64 {
     hash_number([fingerprint])
 }
-

@@ -51,6 +51,7 @@ mod reactions;
 mod recording;
 mod releases;
 mod reload;
+mod reload_twins;
 mod restarts;
 mod rings;
 mod router_faults;

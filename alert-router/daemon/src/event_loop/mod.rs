@@ -29,6 +29,7 @@ use tokio::sync::{mpsc, watch};
 use tokio::time::{Instant, sleep_until};
 use tracing::{error, info};
 
+use crate::journal::entry::limits_of_accepted;
 use crate::journal::retention::Keep;
 use crate::journal::writer::{Committed, DEADLINE, Note};
 use crate::journal::{Entry, JournalError, Loss, Writer, rows};
@@ -182,7 +183,14 @@ impl EventLoop {
         }
         self.process_any(accepted).await;
 
-        if self.timer.is_log_large() && !self.failing {
+        if self.timer.is_log_large() {
+            self.checkpoint_now().await;
+        }
+    }
+
+    /// Writes a checkpoint, unless the journal fails. Then the next commit has one.
+    async fn checkpoint_now(&mut self) {
+        if !self.failing {
             let entries = self.whole_state(self.shared.clock.now());
             self.commit(entries).await;
             self.timer.checkpointed();
@@ -196,7 +204,7 @@ impl EventLoop {
             return vec![queued];
         };
         let engine = self.shared.engine();
-        let admission = engine.admit(source, raw, &rows::limits_of_accepted());
+        let admission = engine.admit(source, raw, &limits_of_accepted());
 
         let is_refused = matches!(admission, Admission::Part(_) | Admission::Nothing);
         let mut events = Vec::new();
@@ -252,6 +260,13 @@ impl EventLoop {
         let stored = self.end_commit(commit).await;
         self.timer
             .events(events.len(), events.iter().map(Queued::bytes).sum());
+
+        // A start replays the events after the checkpoint by the configuration that it has then.
+        let is_reload = |queued: &Queued| matches!(queued.event, Event::Reloaded { .. });
+        if events.iter().any(is_reload) {
+            self.checkpoint_now().await;
+        }
+
         events.into_iter().for_each(|queued| queued.answer(stored));
         self.shared.announce(self.seq);
     }

@@ -9,11 +9,14 @@
 pub mod families;
 pub(crate) mod page;
 
+use std::collections::BTreeSet;
+use std::sync::Mutex;
 use std::time::Duration;
 
 use gjallarhorn_engine::Outcome;
 use gjallarhorn_engine::event::Event;
 use gjallarhorn_metrics::{Cumulative, Definition, Family, HistogramFamily, SnapshotBuilder};
+use gjallarhorn_service::lock;
 use prometheus::core::Collector;
 use prometheus::proto::MetricFamily;
 use prometheus::{Histogram, HistogramOpts, HistogramVec, IntCounter, IntCounterVec, Opts};
@@ -37,6 +40,8 @@ pub struct Metrics {
     commit: Histogram,
     journal_errors: IntCounterVec,
     heartbeats: IntCounterVec,
+    /// The names of the configured targets, and of the configured senders.
+    configured: Mutex<[Vec<String>; 2]>,
 }
 
 impl Metrics {
@@ -61,6 +66,7 @@ impl Metrics {
             commit: Histogram::with_opts(buckets(&families::JOURNAL_COMMIT.definition, QUICK))?,
             journal_errors: counters(&families::JOURNAL_ERRORS)?,
             heartbeats: counters(&families::HEARTBEATS)?,
+            configured: Mutex::default(),
         };
         JournalError::WORDS
             .iter()
@@ -71,22 +77,30 @@ impl Metrics {
         Ok(made)
     }
 
-    /// Creates all series of a target with the value 0, so that `rate()` sees the first failure.
-    pub(crate) fn expect_target(&self, target: &str) {
-        families::OUTCOMES
-            .iter()
-            .for_each(|outcome| drop(self.deliveries.with_label_values(&[target, outcome])));
-        families::SCOPES
-            .iter()
-            .for_each(|scope| drop(self.rate_limited.with_label_values(&[target, scope])));
-        drop(self.notification_latency.with_label_values(&[target]));
-    }
+    /// Creates all series of the configured targets and senders with the value 0, so that `rate()`
+    /// sees the first failure. Removes the series of those that are no longer configured.
+    pub(crate) fn expect(&self, targets: BTreeSet<&str>, senders: BTreeSet<&str>) {
+        let [old_targets, old_senders] = &mut *lock(&self.configured);
+        for (family, words) in [
+            (&self.deliveries, families::OUTCOMES),
+            (&self.rate_limited, families::SCOPES),
+        ] {
+            renew_series(family, words, old_targets, &targets);
+        }
+        renew_series(&self.webhooks, families::RESULTS, old_senders, &senders);
 
-    /// The same for a sender.
-    pub(crate) fn expect_sender(&self, source: &str) {
-        families::RESULTS
+        for target in old_targets
             .iter()
-            .for_each(|result| drop(self.webhooks.with_label_values(&[source, result])));
+            .filter(|old| !targets.contains(old.as_str()))
+        {
+            let _ = self.notification_latency.remove_label_values(&[target]);
+        }
+        for target in &targets {
+            drop(self.notification_latency.with_label_values(&[target]));
+        }
+
+        *old_targets = targets.into_iter().map(str::to_owned).collect();
+        *old_senders = senders.into_iter().map(str::to_owned).collect();
     }
 
     /// A webhook was answered.
@@ -171,6 +185,18 @@ pub(crate) fn outcome_word(outcome: &Outcome) -> &'static str {
         Outcome::Gone { .. } => "gone",
         Outcome::MessageGone => "message_gone",
         Outcome::Ambiguous { .. } => "ambiguous",
+    }
+}
+
+/// Gives each of the `new` names a series for each word, and removes those of the other `old` ones.
+fn renew_series(family: &IntCounterVec, words: &[&str], old: &[String], new: &BTreeSet<&str>) {
+    for word in words {
+        for name in old.iter().filter(|name| !new.contains(name.as_str())) {
+            let _ = family.remove_label_values(&[name.as_str(), word]);
+        }
+        for name in new {
+            drop(family.with_label_values(&[name, word]));
+        }
     }
 }
 
@@ -267,7 +293,7 @@ mod tests {
     #[test]
     fn what_was_counted_is_on_the_page() {
         let metrics = Metrics::new().expect("the table is sound");
-        metrics.expect_target("phone");
+        metrics.expect(["phone"].into(), [].into());
         metrics.answered("am", "accepted", Duration::from_millis(3));
         metrics.told("phone", Duration::from_secs(4));
         metrics.committed(Duration::from_millis(3), Some(&JournalError::Full));

@@ -13,7 +13,7 @@ use super::client::PartnerClient;
 use crate::config::Config;
 use crate::event_loop::EventSender;
 use crate::secrets::Credentials;
-use crate::shared::Shared;
+use crate::shared::{PartnerSight, Shared, Streak};
 
 /// Between two questions.
 const PAUSE: Duration = Duration::from_secs(2);
@@ -40,6 +40,15 @@ pub(crate) fn spawn(
     events: &EventSender,
     tasks: &mut JoinSet<()>,
 ) -> Result<()> {
+    // What was seen of a partner outlasts a reload, unless the partner is another one now.
+    let url = config.partner.as_ref().map(|partner| partner.url.clone());
+    if shared.partner().url != url {
+        *shared.partner() = PartnerSight {
+            url,
+            ..PartnerSight::default()
+        };
+    }
+
     let Some(partner) = &config.partner else {
         return Ok(());
     };
@@ -50,7 +59,6 @@ pub(crate) fn spawn(
         shared: shared.clone(),
         events: events.clone(),
         known: String::new(),
-        streak: None,
     };
     tasks.spawn(async move {
         loop {
@@ -69,16 +77,6 @@ struct Watch {
     events: EventSender,
     /// The version of its last answer.
     known: String,
-    streak: Option<Streak>,
-}
-
-/// Questions in a row with the same outcome.
-#[derive(Clone, Copy)]
-struct Streak {
-    answers: bool,
-    /// When the first outcome was known.
-    since: Instant,
-    count: u32,
 }
 
 impl Watch {
@@ -120,9 +118,10 @@ impl Watch {
         self.shared.engine().event_for_partner(&sight.view)
     }
 
-    fn count(&mut self, failure: Option<&str>) -> Streak {
+    fn count(&self, failure: Option<&str>) -> Streak {
         let answers = failure.is_none();
-        let streak = self
+        let mut sight = self.shared.partner();
+        let streak = sight
             .streak
             .filter(|streak| streak.answers == answers)
             .unwrap_or_else(|| {
@@ -136,7 +135,7 @@ impl Watch {
                     count: 0,
                 }
             });
-        *self.streak.insert(Streak {
+        *sight.streak.insert(Streak {
             count: streak.count.saturating_add(1),
             ..streak
         })

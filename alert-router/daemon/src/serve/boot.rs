@@ -46,11 +46,7 @@ pub(crate) struct Restored {
 ///
 /// # Errors
 /// The metric table is unsound.
-pub(crate) async fn restore(
-    writer: &mut Writer,
-    policy: Policy,
-    config: &Config,
-) -> Result<Restored> {
+pub(crate) async fn restore(writer: &mut Writer, policy: Policy) -> Result<Restored> {
     let (stored, opened) = match writer.load(LOAD_TIMEOUT).await {
         Ok((stored, note)) => (stored, Ok(note)),
         Err(failure @ JournalError::Newer { .. }) => return Err(failure.into()),
@@ -77,10 +73,6 @@ pub(crate) async fn restore(
     log_time_zone();
     first.push(engine.event_for_policy());
     let metrics = Metrics::new().context("make the metrics")?;
-    config
-        .senders
-        .keys()
-        .for_each(|source| metrics.expect_sender(source));
     rows.extend(opened.is_ok().then(|| start_row(seq, clock.now())));
     let shared = Shared::new(engine, clock, metrics);
     Ok(Restored {

@@ -14,7 +14,7 @@ mod reload;
 mod settings;
 mod sockets;
 
-use std::sync::Arc;
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use anyhow::{Context, Result};
@@ -31,6 +31,7 @@ use crate::event_loop::{EventLoop, EventSender};
 use crate::journal::Writer;
 use crate::journal::retention::Keep;
 use crate::shared::Shared;
+use crate::watch::compare::Comparison;
 use parts::Parts;
 use reload::{Reload, Request};
 
@@ -57,6 +58,7 @@ pub fn serve(loader: Loader, settings: Settings, sockets: Sockets, pages: MakePa
             reload,
             sockets,
             pages,
+            comparison: Arc::default(),
         };
 
         let served = router.serve(settings, requests).await;
@@ -73,6 +75,8 @@ struct Router {
     reload: Reload,
     sockets: Sockets,
     pages: MakePages,
+    /// Knows for how long each difference from Alertmanager has lasted.
+    comparison: Arc<Mutex<Comparison>>,
 }
 
 /// What runs with one configuration.
@@ -124,7 +128,9 @@ impl Router {
     async fn start(&self, settings: Settings) -> Result<InForce> {
         let shared = self.core.shared.clone();
         let events = self.core.events.clone();
-        let (parts, site) = Parts::start(&settings, &shared, &events, self.pages).await?;
+        let comparison = self.comparison.clone();
+        let (parts, site) =
+            Parts::start(&settings, &shared, &events, comparison, self.pages).await?;
 
         let reload = self.reload.clone();
         let service = Program::new(site)
@@ -182,7 +188,7 @@ impl Core {
     async fn start(settings: &Settings) -> Result<Core> {
         let config = &settings.content.config;
         let mut writer = Writer::start(&config.state_dir).context("start the journal's thread")?;
-        let booted = boot::restore(&mut writer, settings.policy.clone(), config).await?;
+        let booted = boot::restore(&mut writer, settings.policy.clone()).await?;
         let shared = booted.shared;
         *shared.rate_limits() = booted.rate_limits;
 
@@ -205,12 +211,10 @@ impl Core {
     async fn configure(&self, settings: &Settings) -> Result<()> {
         let config = &settings.content.config;
         self.retention.send_replace(boot::retention(config));
-        for sender in config.senders.keys() {
-            self.shared.metrics.expect_sender(sender);
-        }
         self.shared.engine().set_policy(settings.policy.clone());
-        let configured = self.shared.engine().event_for_policy();
-        self.events.apply(configured).await?;
+        let reloaded = self.shared.engine().event_for_reload();
+        self.events.apply(reloaded).await?;
+
         // The old workers were stopped before these were answered.
         let in_flight = self.shared.engine().in_flight();
         for attempt in in_flight {

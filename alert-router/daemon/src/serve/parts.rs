@@ -2,7 +2,7 @@
 //! reload stops them and starts new ones.
 
 use std::path::Path;
-use std::sync::Arc;
+use std::sync::{Arc, Mutex};
 
 use anyhow::{Context, Result};
 use gjallarhorn_engine::{Limits, Part, TargetName, Timestamp};
@@ -27,7 +27,8 @@ use crate::secrets::Secrets;
 use crate::shared::Shared;
 use crate::targets::discord;
 use crate::targets::discord::transport::Webhook;
-use crate::watch::{chain, compare, heartbeat, own_disk, reactions, scrapes, secrets};
+use crate::watch::compare::{self, Comparison};
+use crate::watch::{chain, heartbeat, own_disk, reactions, scrapes, secrets, time_zone};
 use crate::worker::{Draw, Workers};
 use crate::{api, metrics, partner};
 
@@ -44,6 +45,7 @@ impl Parts {
         settings: &Settings,
         shared: &Arc<Shared>,
         events: &EventSender,
+        comparison: Arc<Mutex<Comparison>>,
         make_pages: MakePages,
     ) -> Result<(Parts, Site)> {
         let config = &settings.content.config;
@@ -72,7 +74,7 @@ impl Parts {
             prometheus: api::prometheus::connect(config, credentials).context("prometheus")?,
             webhooks,
         };
-        let mut others = watch(&daemon, &endpoint).await?;
+        let mut others = watch(&daemon, &endpoint, comparison).await?;
 
         let site = site(&daemon, endpoint, Running::of(&settings.content));
         let site = pages.start(daemon, site, &mut others);
@@ -86,9 +88,13 @@ impl Parts {
     }
 }
 
-/// Tells the engine and the pages what the policy does not say.
+/// Tells the engine, the metrics and the pages what the policy does not say.
 async fn configure(settings: &Settings, shared: &Shared, events: &EventSender) -> Result<()> {
     let config = &settings.content.config;
+    let targets = settings.policy.targets.keys().map(|name| name.0.as_str());
+    let senders = config.senders.keys().map(String::as_str);
+    shared.metrics.expect(targets.collect(), senders.collect());
+
     *shared.weekly_report() = config
         .weekly_report
         .iter()
@@ -161,7 +167,11 @@ fn endpoint(
 }
 
 /// Starts the background tasks.
-async fn watch(daemon: &Daemon<'_>, endpoint: &Arc<WebhookEndpoint>) -> Result<JoinSet<()>> {
+async fn watch(
+    daemon: &Daemon<'_>,
+    endpoint: &Arc<WebhookEndpoint>,
+    comparison: Arc<Mutex<Comparison>>,
+) -> Result<JoinSet<()>> {
     let Daemon {
         config,
         credentials,
@@ -183,10 +193,11 @@ async fn watch(daemon: &Daemon<'_>, endpoint: &Arc<WebhookEndpoint>) -> Result<J
     );
     let state_dir = config.state_dir.clone();
     tasks.spawn(own_disk::watch(state_dir, shared.clone(), events.clone()));
+    tasks.spawn(time_zone::watch(shared.clone(), events.clone()));
     endpoint::refusals::start(endpoint.clone(), &mut tasks);
 
     if let Some(alertmanagers) = alertmanagers.clone() {
-        compare::start(alertmanagers, endpoint.clone(), &mut tasks);
+        compare::start(alertmanagers, comparison, endpoint.clone(), &mut tasks);
     }
     for webhook in &daemon.webhooks {
         tasks.spawn(reactions::run(webhook.clone(), events.clone()));

@@ -8,6 +8,7 @@
 //! | `reactions` | Has a person put 👀 or 🔕 on a message in Discord? |
 //! | `own_disk` | Is the disk of the journal full, or read-only? |
 //! | `secrets` | Has a file with a secret changed? |
+//! | `time_zone` | Has the machine another time zone? |
 //! | `heartbeat` | May an outside service be told that all is well? |
 //!
 //! `serve/parts.rs` starts them.
@@ -19,3 +20,4 @@ pub mod own_disk;
 pub(crate) mod reactions;
 pub(crate) mod scrapes;
 pub(crate) mod secrets;
+pub(crate) mod time_zone;

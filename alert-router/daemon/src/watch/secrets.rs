@@ -54,8 +54,8 @@ pub(crate) fn start(
             let mut targets = shared.targets().into_iter();
             // The secret may be another one's, so only the target's answer ends the alert about it.
             if targets.any(|(_, status)| status.stopped) {
-                let configured = shared.engine().event_for_policy();
-                let _ = events.apply(configured).await;
+                let reloaded = shared.engine().event_for_reload();
+                let _ = events.apply(reloaded).await;
             }
         }
     });

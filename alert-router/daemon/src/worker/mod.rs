@@ -13,7 +13,7 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use gjallarhorn_engine::event::Event;
-use gjallarhorn_engine::{Draft, Next, Notification, Outcome, TargetName};
+use gjallarhorn_engine::{Draft, Next, Notification, Outcome, TargetName, Timestamp};
 use tokio::sync::watch;
 use tokio::task::JoinSet;
 use tokio::time::Instant;
@@ -155,7 +155,6 @@ impl Workers {
 
     /// Starts the worker of the target `name`.
     pub fn start(&mut self, name: &str, transport: impl Transport) {
-        self.shared.metrics.expect_target(name);
         if self.left_out.iter().any(|other| other == name) {
             return;
         }
@@ -170,6 +169,7 @@ impl Workers {
             draw,
             graphs: Waiting::default(),
             sent_at: Instant::now(),
+            compared_at: Timestamp::default(),
         };
         self.running.spawn(worker.run(self.stop.subscribe()));
     }
@@ -191,6 +191,8 @@ struct Worker<T> {
     graphs: Waiting,
     /// When the last request ended.
     sent_at: Instant,
+    /// When it last had the alerts compared with those of Alertmanager.
+    compared_at: Timestamp,
 }
 
 impl<T: Transport> Worker<T> {
@@ -202,6 +204,11 @@ impl<T: Transport> Worker<T> {
             changed.borrow_and_update();
             let pause = match self.shared.next(&self.target, self.transport.combines()) {
                 Next::Notification(notification) => match self.transport.delay(&notification) {
+                    Duration::ZERO if self.needs_comparison(&notification) => {
+                        self.compared_at = self.shared.clock.now();
+                        self.shared.compare_with_alertmanager().await;
+                        continue;
+                    }
                     Duration::ZERO => {
                         self.send(&notification).await;
                         continue;
@@ -218,6 +225,13 @@ impl<T: Transport> Worker<T> {
                 () = stop_requested(&mut stopped) => return,
             }
         }
+    }
+
+    /// Whether a notification would tell a person of an old end, although the alert may fire again.
+    fn needs_comparison(&self, notification: &Notification) -> bool {
+        let engine = self.shared.engine();
+        let since = engine.needs_comparison_since(notification);
+        engine.policy().is_audible(&self.target) && since.is_some_and(|at| self.compared_at < at)
     }
 
     /// Waits, or sends a graph in the meantime.

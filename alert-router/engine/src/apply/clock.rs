@@ -17,6 +17,8 @@ use crate::time::Timestamp;
 /// How long a finished group is kept, so that late copies of its webhooks are recognised.
 const KEEP_FINISHED: Duration = Duration::from_secs(24 * 3600);
 
+const WEEK_MS: i64 = 7 * 86_400_000;
+
 impl State {
     /// Handles all timers that have expired.
     pub(crate) fn tick(&mut self, context: &mut Context<'_>) {
@@ -50,8 +52,9 @@ impl State {
             return Some(Timestamp::default());
         }
         let senders = self.senders.iter().filter(|(_, sender)| !sender.silent);
-        let timeouts =
-            senders.flat_map(|(name, sender)| sender.timeouts(name, policy, self.started_at));
+        let timeouts = senders.flat_map(|(name, sender)| {
+            sender.timeouts(name, policy, sender.watched_since(self.started_at))
+        });
         let first_expiry = |groups: &BTreeSet<(Timestamp, GroupId)>, timeout| {
             groups
                 .iter()
@@ -206,6 +209,7 @@ impl State {
                 .watchdog_arrivals
                 .iter_mut()
                 .chain(&mut sender.without_rules_since)
+                .chain(&mut sender.expected_since)
                 .chain(sender.gaps.iter_mut().flatten())
                 .for_each(shift);
             sender
@@ -218,6 +222,10 @@ impl State {
             .flat_map(|outage| [&mut outage.since, &mut outage.found_at])
             .for_each(shift);
         self.maintenance.values_mut().for_each(shift);
+        // A report of a day that has not come would hold back all reports until then.
+        if by_ms < -WEEK_MS {
+            self.weekly_reports.clear();
+        }
         self.partner
             .orders
             .values_mut()

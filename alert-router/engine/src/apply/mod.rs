@@ -9,13 +9,15 @@
 //! index of the groups. `moved` follows an alert whose exporter has a new pod. `waits` delays the
 //! alerts about the router's own absence, and `hosts_away` the end of a message about several
 //! hosts. `resolution` decides whether an alert has ended, and how that is known. `routes` finds
-//! the targets, and `held` records what holds an alert afterwards.
+//! the targets, and `held` records what holds an alert afterwards. `configuration` follows a start
+//! or a reload.
 //!
 //! What a person does is in `acknowledge`, `reaction` and `maintenance`.
 
 mod acknowledge;
 mod changes;
 mod clock;
+mod configuration;
 mod episode;
 mod group_update;
 mod held;
@@ -40,11 +42,11 @@ mod webhook;
 pub(crate) use webhook::WATCHDOG;
 
 use crate::commands::Commands;
-use crate::decision::{Decision, DecisionKind, DecisionLog};
+use crate::decision::{Decision, DecisionLog};
 use crate::event::Event;
-use crate::names::{DeliveryId, TargetName};
+use crate::names::DeliveryId;
 use crate::policy::Policy;
-use crate::state::{Behaviour, SenderState, State, TargetState};
+use crate::state::State;
 use crate::time::Timestamp;
 use crate::webhook::Webhook;
 
@@ -106,7 +108,11 @@ pub(crate) fn apply(
         Event::Started { notification } => state.started(context, notification),
         Event::Answered { attempt, outcome } => state.answered(context, attempt, outcome),
         Event::Interrupted { attempt } => state.interrupted(context, attempt),
-        Event::Configured { targets, senders } => state.configured(context, targets, senders),
+        Event::Configured { targets, senders } => {
+            state.started_at = at;
+            state.configure(context, targets, senders);
+        }
+        Event::Reloaded { targets, senders } => state.configure(context, targets, senders),
         Event::TableFull => state.report_full_table(context),
         Event::ClockSet { by_ms } => state.clock_set(context, *by_ms),
         Event::Resumed { target } => state.resume(context, target),
@@ -119,7 +125,7 @@ pub(crate) fn apply(
         }
         Event::Removed { group } => {
             state.remove_unknown(context, group);
-            state.forget_sender(context, group);
+            state.forget_sender(context, group, "a person has closed it");
         }
         Event::Acknowledged { group } => state.acknowledge(context, group, Some(at)),
         Event::Unacknowledged { group } => state.acknowledge(context, group, None),
@@ -141,56 +147,4 @@ pub(crate) fn apply(
     }
     state.record_holds(context);
     log.into_decisions()
-}
-
-impl State {
-    /// Adds new targets and senders. A new target gets the alerts that already fire in one message;
-    /// a stopped one is tried again.
-    pub(crate) fn configured(
-        &mut self,
-        context: &mut Context<'_>,
-        targets: &[TargetName],
-        senders: &[String],
-    ) {
-        let at = context.at;
-        let policy = context.policy;
-        self.started_at = at;
-        if !self.behaviour.names_warnings() {
-            self.take_warnings_as_named();
-        }
-        self.behaviour = Behaviour::Current;
-        for target in targets {
-            let target_state = self.target_states.entry(target.clone()).or_insert_with(|| {
-                context
-                    .log
-                    .record(DecisionKind::TargetResumed, "new in the configuration")
-                    .target(target);
-                TargetState::new(at)
-            });
-            // The cause may have been corrected, and the next retry may be an hour away.
-            if target_state.stop_reason.is_some()
-                || target_state.consecutive_failures >= own_alerts::ATTEMPTS
-            {
-                target_state.not_before = at;
-                target_state.recovered_at = Some(at);
-            }
-        }
-        for sender in senders {
-            let new = || SenderState {
-                last_webhook_at: at,
-                ..SenderState::default()
-            };
-            self.senders.entry(sender.clone()).or_insert_with(new);
-        }
-        for group in self.groups.values_mut().filter(|group| group.episode.open) {
-            group.route_again(policy, at);
-        }
-        self.rebuild_index(policy);
-        // The quiet hours may be others now.
-        let open = self.groups.iter().filter(|(_, group)| group.episode.open);
-        self.recorded.changed.extend(open.map(|(id, _)| id.clone()));
-        self.review_inhibitions(context);
-        self.forget_other_partners(context);
-        self.forget_stopped_targets(context, targets);
-    }
 }

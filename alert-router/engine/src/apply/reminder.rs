@@ -41,7 +41,7 @@ impl Group {
         let still_reported = self
             .uninhibited()
             .any(|alert| !alert.absent && (self.is_own() || !is_dropped(alert)));
-        let severity = self.severity_to_remind_of(at);
+        let severity = self.severity();
         // A reminder is for a fault that needs a person, and that nobody has muted or taken on.
         if !self.episode.open
             || !still_reported
@@ -93,17 +93,6 @@ impl Group {
             .filter_map(|delivery| delivery.sent_at)
             .chain(self.reminder.due_since)
             .max()
-    }
-
-    /// The highest severity of the alerts that are neither silenced nor under maintenance. If all
-    /// are, the reminder waits for the most severe ones.
-    fn severity_to_remind_of(&self, at: Timestamp) -> Severity {
-        let is_free = |alert: &&TrackedAlert| {
-            alert.silenced_until <= at && alert.maintenance_until.is_none_or(|until| until <= at)
-        };
-        let free = self.uninhibited().filter(is_free);
-        let highest = free.map(|alert| alert.severity).max();
-        highest.filter(|severity| *severity > Severity::Info).unwrap_or(self.severity())
     }
 
     fn interval(&self, severity: Severity, policy: &Policy) -> Duration {

@@ -12,7 +12,11 @@ use crate::webhook::Labels;
 impl Group {
     /// Adds the targets to which alerts with these labels are routed. A target stays until the
     /// episode ends, so that it gets the edits and the end.
-    pub(super) fn add_targets<'a>(&mut self, alert_labels: impl Iterator<Item = &'a Labels>, policy: &Policy) {
+    pub(super) fn add_targets<'a>(
+        &mut self,
+        alert_labels: impl Iterator<Item = &'a Labels>,
+        policy: &Policy,
+    ) {
         self.routing.forget_times();
         for labels in alert_labels {
             let routes = if self.is_own() {

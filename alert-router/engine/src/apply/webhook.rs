@@ -224,7 +224,7 @@ impl State {
         let ended: Vec<AlertKey> = ended.map(|alert| alert_key(alert)).collect();
         // The events of a release that believed every end are replayed.
         if self.behaviour.knows_unknown() {
-            self.record_ends(&group, &ended.iter().collect(), false);
+            self.record_ends(context, &group, &ended.iter().collect(), false);
         }
         if group.episode.open {
             let maintenance = self.maintenance_of(&group, context.policy, at);

@@ -100,11 +100,13 @@ impl<'a> Holds<'a> {
             Occasion::First => group.episode.opened_at,
             Occasion::Joins => alert.changed_at,
             Occasion::Rises => group.revisions.changed_at,
-            Occasion::Reminder => group.reminder.due_since.unwrap_or(group.revisions.changed_at),
+            Occasion::Reminder => self.reminder_due_since(alert),
         };
         let since = since.max(alert.released_at);
 
+        // Only a route keeps an alert from a message that makes no sound.
         let by_person = self.by_person(alert);
+        let by_person = by_person.filter(|hold| !self.is_silent || hold.reason == Reason::NoRoute);
         let left_out_until = end(by_person.as_ref());
         let hold = by_person.max(self.waits(alert));
         Due {
@@ -112,6 +114,23 @@ impl<'a> Holds<'a> {
             hold: self.with_quiet_hours(hold, alert.severity, since),
             left_out_until,
         }
+    }
+
+    /// A group's reminder is due by its most severe alert. If that is held, a warning beside it must
+    /// not ring more often than it would alone.
+    fn reminder_due_since(&self, alert: &TrackedAlert) -> Timestamp {
+        let group = self.to.group;
+        let since = group
+            .reminder
+            .due_since
+            .unwrap_or(group.revisions.changed_at);
+        if alert.severity == Severity::Critical {
+            return since;
+        }
+
+        let interval = group.routing.warning_interval(self.to.policy);
+        let sent_at = self.to.delivery.sent_at.unwrap_or_default();
+        since.max(sent_at.after(interval - interval / 10))
     }
 
     /// When a message without a firing alert may be sent. Its alerts were resolved, or are known
@@ -138,7 +157,7 @@ impl<'a> Holds<'a> {
         if !group.routing.leads_to(self.to.target, alert) {
             return Some(Hold::new(Reason::NoRoute, NO_END));
         }
-        if self.is_silent {
+        if group.is_notice() {
             return None;
         }
 
@@ -157,8 +176,9 @@ impl<'a> Holds<'a> {
     /// What the router waits for by itself: a cause, the end of flapping, or other warnings.
     fn waits(&self, alert: &TrackedAlert) -> Option<Hold> {
         let mut hold = match self.occasion {
-            Occasion::First => rules::of_cause(alert),
-            Occasion::Joins => {
+            // A warning that keeps returning is no news, also for a target that was added since.
+            Occasion::First if !alert.is_quiet_return() => rules::of_cause(alert),
+            Occasion::First | Occasion::Joins => {
                 let of_return = rules::of_return(alert, self.to.group, self.to.policy);
                 rules::of_cause(alert).max(of_return)
             }

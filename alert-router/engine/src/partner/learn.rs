@@ -55,7 +55,13 @@ pub(crate) fn learn(state: &State, policy: &Policy, view: &PartnerView) -> Optio
         .keys()
         .filter(|target| policy.is_audible(target))
     {
-        for candidate in plan::candidates(state, policy, target, state.last_event_at, Timestamp(i64::MAX)) {
+        for candidate in plan::candidates(
+            state,
+            policy,
+            target,
+            state.last_event_at,
+            Timestamp(i64::MAX),
+        ) {
             let found = told(view, policy, target, &candidate);
             news.told
                 .extend(found.map(|found| (at(candidate.id, candidate.group), found)));

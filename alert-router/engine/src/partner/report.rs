@@ -6,13 +6,13 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
+use crate::names::alert_hash;
 use crate::names::{GroupId, TargetName, hash};
 use crate::notification::{Digest, Kind, MainMessage};
 use crate::partner_news::{Acknowledgement, End, MaintenanceOrder};
 use crate::plan;
 use crate::policy::{PartnerRole, Policy, Severity};
 use crate::reaction::{Firings, WatchedMessage};
-use crate::names::alert_hash;
 use crate::state::{Group, State, TargetState, TrackedAlert};
 use crate::subject::Subject;
 use crate::time::Timestamp;

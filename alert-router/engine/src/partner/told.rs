@@ -7,12 +7,12 @@ use std::time::Duration;
 use super::report::{KnownDelivery, KnownGroup};
 use super::view::PartnerView;
 use crate::names::TargetName;
+use crate::names::alert_hash;
 use crate::notification::{Digest, Kind, MainMessage};
 use crate::partner_news::{Told, What};
 use crate::plan::Candidate;
 use crate::policy::Policy;
 use crate::state::certainty::{Ending, Reason};
-use crate::names::alert_hash;
 use crate::state::{DeliveryState, Group, TrackedAlert};
 use crate::time::Timestamp;
 
@@ -181,8 +181,7 @@ impl Both<'_> {
             .routing
             .reminder_interval
             .unwrap_or(policy.reminders.interval(candidate.pending.severity));
-        candidate.pending.since.since(sent_at) < interval / 2
-            && self.knows_all(named(candidate))
+        candidate.pending.since.since(sent_at) < interval / 2 && self.knows_all(named(candidate))
     }
 
     /// Only the standby leaves an edit to the other. If both did, each might rely on the other.

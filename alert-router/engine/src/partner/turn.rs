@@ -119,8 +119,9 @@ pub(crate) fn oldest_due(
         .min()
 }
 
-/// How long an end without evidence waits. The Prometheus of either machine may have been cut off
-/// from an exporter.
+/// How long an end waits that the partner disputes. The alert may have fired again while this router
+/// was frozen. And without evidence, the Prometheus of either machine may have been cut off from an
+/// exporter.
 fn disputed_until(view: &PartnerView, Candidate { id, group, .. }: &Candidate<'_>) -> Timestamp {
     let can_be_disputed = !group.episode.open && !group.is_own() && view.targets.is_some();
     let closed_at = match group.episode.closed_at {
@@ -137,7 +138,14 @@ fn disputed_until(view: &PartnerView, Candidate { id, group, .. }: &Candidate<'_
         let mut seen = view.groups(id, group).filter(|known| known.sees_fault);
         seen.any(|known| known.firing_of(alert).is_some_and(|(_, lasts)| lasts))
     };
-    if without_evidence().any(partner_sees_fault) {
+    let fires_again = |alert: &TrackedAlert| {
+        let mut firings = view
+            .groups(id, group)
+            .filter_map(|known| known.firing_of(alert));
+        firings
+            .any(|(starts_at, lasts)| lasts && alert.ended_at.is_some_and(|end| starts_at >= end))
+    };
+    if without_evidence().any(partner_sees_fault) || group.alerts.iter().any(fires_again) {
         closed_at.max(view.answers_since).after(BACK_WAIT)
     } else if without_evidence().any(TrackedAlert::was_dropped) {
         // A machine that returns sends its wrong ends to the other one too, so at first the

@@ -32,7 +32,9 @@ pub(crate) fn pending_or_fallback(
     let is_regular = |other: &&TargetName| {
         !group.routing.fallbacks.contains_key(other)
             && policy.is_audible(other)
-            && group.firing().any(|alert| group.routing.leads_to(other, alert))
+            && group
+                .firing()
+                .any(|alert| group.routing.leads_to(other, alert))
     };
     let mut unaccepted: Option<Unaccepted> = None;
     let mut are_all_stopped = true;

@@ -65,7 +65,9 @@ pub(crate) fn of_alerts<'a>(
 
         let is_untold = untold.is_some();
         let hold = untold.or_else(|| {
-            let of_targets = routed.iter().filter_map(|one| one.reminders.by_person(alert));
+            let of_targets = routed
+                .iter()
+                .filter_map(|one| one.reminders.by_person(alert));
             let lasting = of_targets.filter(|hold| hold.until > now).max();
             lasting.max(rules::of_alertmanager(group))
         });
@@ -135,7 +137,9 @@ fn planned(to: Recipient<'_>) -> Planned<'_> {
     }
     let sent_revision = to.delivery.sent_revision;
     for alert in to.group.firing() {
-        if alert.severity == Severity::Info && (sent_revision == 0 || alert.is_unsent(sent_revision)) {
+        if alert.severity == Severity::Info
+            && (sent_revision == 0 || alert.is_unsent(sent_revision))
+        {
             planned.unsent.insert(&alert.key, of_message.clone());
         }
     }
@@ -161,7 +165,9 @@ fn without_message(
     if routed.is_empty() {
         return Some(Hold::new(Reason::NoRoute, NO_END));
     }
-    let deliveries = routed.iter().filter_map(|one| group.delivery_state(one.to.target));
+    let deliveries = routed
+        .iter()
+        .filter_map(|one| group.delivery_state(one.to.target));
     let deliveries = Vec::from_iter(deliveries);
 
     if deliveries.iter().any(|to| to.given_up) && alert.fired_revision > group.revisions.heard {

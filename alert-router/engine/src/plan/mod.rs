@@ -304,9 +304,9 @@ fn compose(
         Some(message) if kind == Kind::Edit => Some(message.id.clone()),
         _ => None,
     };
-    let was_announced = candidates
-        .iter()
-        .all(|candidate| fallback::has_announced(candidate.group, target, &candidate.pending.left_out));
+    let was_announced = candidates.iter().all(|candidate| {
+        fallback::has_announced(candidate.group, target, &candidate.pending.left_out)
+    });
     let mut notification = Notification {
         attempt: AttemptId {
             target: target.clone(),
@@ -412,14 +412,24 @@ fn notified_group(
     let mut alerts = match (is_short && has_main_message, named.as_slice()) {
         (true, [one]) => vec![one.clone()],
         (true, _) => Vec::new(),
-        (false, _) => group.unsent_alerts(delivery.sent_revision),
+        (false, _) => {
+            // An earlier message has the revision of these, but has left them out.
+            let withheld = group.alerts.iter().filter(|alert| {
+                delivery.withheld.contains(&alert.key) && !alert.is_unsent(delivery.sent_revision)
+            });
+            let mut unsent = group.unsent_alerts(delivery.sent_revision);
+            unsent.extend(withheld.map(|alert| alert.key.clone()));
+            unsent
+        }
     };
     alerts.retain(|key| !left_out.contains(key));
 
     // The alerts that are left out must still raise the severity when their turn comes.
     let mut severity = group.severity();
     if !left_out.is_empty() {
-        let shown = group.uninhibited().filter(|one| !left_out.contains(&one.key));
+        let shown = group
+            .uninhibited()
+            .filter(|one| !left_out.contains(&one.key));
         severity = shown.map(|alert| alert.severity).max().unwrap_or(severity);
     }
     NotifiedGroup {
@@ -463,7 +473,14 @@ fn seed(
     // A group that was forgotten counts its episodes and revisions from the start again.
     let opened_at = group.episode.opened_at.0.to_string();
     let kind = format!("{kind:?}");
-    let parts = [&target.0, &first.id.0, &episode, &opened_at, &kind, &revision];
+    let parts = [
+        &target.0,
+        &first.id.0,
+        &episode,
+        &opened_at,
+        &kind,
+        &revision,
+    ];
     // Alerts that were withheld may follow one by one, without another revision.
     let withheld = delivery.withheld.iter().map(|key| &key.fingerprint);
     hash(parts.into_iter().chain(withheld).map(String::as_str))

@@ -247,10 +247,9 @@ fn resolved_before_sent(to: Recipient<'_>) -> Option<Pending> {
             .alerts
             .iter()
             .all(|alert| group.outlasted_maintenance(alert));
-    let was_silenced = |alert: &TrackedAlert| {
-        let until = alert.silenced_until.max(group.muting.silenced_until());
-        Some(until) > alert.end_reported_at().or(ended_at)
-    };
+    // A silence of the group may have begun after some of its alerts had ended.
+    let was_silenced =
+        |alert: &TrackedAlert| Some(alert.silenced_until) > alert.end_reported_at().or(ended_at);
     let needs_no_message = group.muting.maintenance_until > ended_at
         || has_outlasted
         || is_unrouted(to)

@@ -55,7 +55,10 @@ impl RouteMatch {
     /// Whether the route has this target, also as a fallback.
     pub(crate) fn names(&self, target: &TargetName) -> bool {
         let fallbacks = self.fallback.iter().flat_map(|fallback| &fallback.targets);
-        self.targets.iter().chain(fallbacks).any(|one| one == target)
+        self.targets
+            .iter()
+            .chain(fallbacks)
+            .any(|one| one == target)
     }
 }
 

@@ -203,10 +203,9 @@ pub struct FiringGroup {
 
 /// The groups that fire, the most severe first, then the oldest.
 pub(crate) fn firing_groups(state: &State, policy: &Policy) -> Vec<FiringGroup> {
-    let open = state
-        .groups
-        .iter()
-        .filter(|(_, group)| group.episode.open && !group.is_notice() && !is_dropped(group, policy));
+    let open = state.groups.iter().filter(|(_, group)| {
+        group.episode.open && !group.is_notice() && !is_dropped(group, policy)
+    });
     let causes = Causes::new(state);
     let mut groups: Vec<FiringGroup> = open
         .map(|(id, group)| {

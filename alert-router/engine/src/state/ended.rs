@@ -31,7 +31,8 @@ struct Ended {
     evaluated: Timestamp,
     /// A person has closed it.
     by_person: bool,
-    /// Alertmanager may not have sent its end: it was silenced, or the router inferred the end.
+    /// Alertmanager may not have sent its end: it was silenced, the router inferred the end, or
+    /// the webhook came so late that Alertmanager may have given it up.
     #[serde(
         rename = "was_suppressed",
         default,

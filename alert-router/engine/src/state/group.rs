@@ -172,14 +172,19 @@ impl Group {
     }
 
     /// Of the alerts that a message has left out, those that `target` has not been notified of.
-    pub(crate) fn new_among(&self, left_out: &[AlertKey], target: &TargetName) -> BTreeSet<AlertKey> {
+    pub(crate) fn new_among(
+        &self,
+        left_out: &[AlertKey],
+        target: &TargetName,
+    ) -> BTreeSet<AlertKey> {
         if left_out.is_empty() {
             return BTreeSet::new();
         }
         let delivery = self.delivery_state(target);
         let is_new = |alert: &&TrackedAlert| {
             delivery.is_none_or(|sent| {
-                alert.news_revision() > sent.announced_revision || sent.withheld.contains(&alert.key)
+                alert.news_revision() > sent.announced_revision
+                    || sent.withheld.contains(&alert.key)
             })
         };
         let alerts = self.firing_among(left_out).into_iter().filter(is_new);
@@ -187,7 +192,11 @@ impl Group {
     }
 
     /// Records that a person has taken back what held some of the firing alerts.
-    pub(crate) fn release(&mut self, at: Timestamp, was_held: impl Fn(&Self, &TrackedAlert) -> bool) {
+    pub(crate) fn release(
+        &mut self,
+        at: Timestamp,
+        was_held: impl Fn(&Self, &TrackedAlert) -> bool,
+    ) {
         for index in 0..self.alerts.len() {
             if self.alerts[index].firing && was_held(self, &self.alerts[index]) {
                 self.alerts[index].released_at = at;

@@ -8,7 +8,7 @@ use super::Group;
 use super::firing::Firing;
 use super::tracked_alert::alert_key;
 use super::waiting::Returned;
-use crate::names::{alert_hash, AlertKey};
+use crate::names::{AlertKey, alert_hash};
 use crate::reaction::FiringId;
 use crate::subject::Subject;
 use crate::time::Timestamp;
@@ -222,7 +222,6 @@ impl Group {
         }
     }
 }
-
 
 pub(crate) fn firing_id(key: &AlertKey) -> FiringId {
     (alert_hash(&key.fingerprint), key.starts_at)

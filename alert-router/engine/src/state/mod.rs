@@ -74,7 +74,7 @@ pub(crate) struct State {
     /// Hosts that a person works on, and until when.
     #[serde(default)]
     pub(crate) maintenance: BTreeMap<String, Timestamp>,
-    /// When the router was last started or configured.
+    /// When the router was last started.
     #[serde(default)]
     pub(crate) started_at: Timestamp,
     /// New alerts were refused for lack of room, and there has been no room since.
@@ -111,6 +111,9 @@ pub(crate) const OWN_SENDER: &str = "alert router";
 pub(crate) struct SenderState {
     /// When its last webhook arrived, or since when one is expected.
     pub(crate) last_webhook_at: Timestamp,
+    /// Since when the configuration expects it; `None` if it does not.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) expected_since: Option<Timestamp>,
     /// When its Watchdog alert arrived the last few times, the newest last.
     #[serde(default, rename = "watchdogs")]
     pub(crate) watchdog_arrivals: Vec<Timestamp>,
@@ -215,6 +218,11 @@ impl SenderState {
         policy
             .watchdog_after
             .unwrap_or((interval * MISSED).max(SHORTEST_TIMEOUT))
+    }
+
+    /// Since when a router that started at `started_at` has waited for it without a break.
+    pub(crate) fn watched_since(&self, started_at: Timestamp) -> Timestamp {
+        started_at.max(self.expected_since.unwrap_or_default())
     }
 
     /// The timeouts that apply to the sender `name`: for any webhook, and for its Watchdog alert.

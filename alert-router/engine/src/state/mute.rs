@@ -4,8 +4,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use crate::names::alert_hash;
 use super::{Group, TrackedAlert};
+use crate::names::alert_hash;
 use crate::policy::Severity;
 use crate::reaction::{Firings, Mute, MutedAlert};
 use crate::subject::Subject;
@@ -87,7 +87,11 @@ impl Group {
     pub(crate) fn mute_of_return(&self, alert: &TrackedAlert) -> Option<Timestamp> {
         self.mutes().next()?;
         let alert = alert_hash(&alert.key.fingerprint);
-        let covers = |mute: &&Mute| mute.alerts.get(&alert).is_some_and(|one| one.covers_returns);
+        let covers = |mute: &&Mute| {
+            mute.alerts
+                .get(&alert)
+                .is_some_and(|one| one.covers_returns)
+        };
         self.mutes().filter(covers).map(|mute| mute.until).max()
     }
 

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
-pub(crate) use crate::notification::MainMessage;
 use crate::names::AlertKey;
+pub(crate) use crate::notification::MainMessage;
 use crate::notification::Notification;
 use crate::policy::Severity;
 use crate::time::Timestamp;

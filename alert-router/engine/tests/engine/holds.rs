@@ -399,7 +399,10 @@ fn a_maintenance_holds_its_alert_beside_another_and_not_the_reminder_of_that() {
     world.receive(hook("g", &[on("a"), on("b"), on("c")]));
     let joined = world.deliver_next(&discord());
     assert_eq!(joined.kind, Kind::Joined);
-    assert_eq!(joined.groups[0].left_out[0].fingerprint, on("b").fingerprint);
+    assert_eq!(
+        joined.groups[0].left_out[0].fingerprint,
+        on("b").fingerprint
+    );
 }
 
 #[test]

@@ -261,7 +261,10 @@ fn a_second_sick_replica_rings() {
 fn the_events_of_an_earlier_release_are_replayed_into_the_groups_that_it_made() {
     let old = case("KubeNodeUnreachable");
     let mut house = House::knowing(&old);
-    house.world.engine.replay_with(gjallarhorn_engine::Behaviour::EditsForWarnings);
+    house
+        .world
+        .engine
+        .replay_with(gjallarhorn_engine::Behaviour::EditsForWarnings);
     let new = house.next_pod(&old, 0);
     house.route(&new).run(3, &[]).take();
     assert_eq!(

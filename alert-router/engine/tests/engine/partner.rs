@@ -871,6 +871,38 @@ fn tank(start: i64, finding: &str, evaluated: i64, seen: i64) -> Alert {
     alert
 }
 
+/// The webhook about the end waits in the socket of the frozen primary. Alertmanager takes it for
+/// failed, and so it never sends that router the return.
+#[test]
+fn a_router_that_thaws_tells_no_end_of_an_alert_that_fires_again() {
+    let mut pair = Pair::new();
+    pair.receive("g", &[tank(0, "fault", 0, 0)]).run(60).routers[PRIMARY].runs = false;
+    let ended = Alert {
+        ends_at: Some(pair.run(60).now()),
+        ..over(&tank(0, "fault", 120, 120))
+    };
+    pair.receive("g", &[ended]).run(600);
+    let again = [tank(720, "fault", 720, 720)];
+    pair.routers[STANDBY].world.receive(hook("g", &again));
+    let before = pair.run(120).told(&discord(), "tank");
+
+    pair.routers[PRIMARY].runs = true;
+    assert_eq!(pair.run(120).told(&discord(), "tank"), before);
+
+    // The comparison with Alertmanager brings the return at once.
+    let primary = &mut pair.routers[PRIMARY].world;
+    assert!(primary.engine.ended_unsent("am", &again[0]));
+    primary.receive(hook("g", &again));
+    let since = pair
+        .run(1800)
+        .told(&discord(), "tank")
+        .split_off(before.len());
+    assert!(
+        since.iter().all(|(_, kind)| *kind == Kind::Edit),
+        "{since:?}"
+    );
+}
+
 /// The primary is away from second 60 to 200, and the pool is repaired meanwhile.
 fn repaired_during_a_reboot() -> Pair {
     let mut pair = Pair::new();

@@ -233,6 +233,55 @@ fn a_person_can_close_the_alert_about_a_sender_unless_the_configuration_expects_
 }
 
 #[test]
+fn the_alert_about_a_sender_ends_when_a_reload_or_a_start_finds_it_removed() {
+    for is_reload in [true, false] {
+        let mut world = silent(after_setup());
+        if is_reload {
+            world.reload(policy());
+        } else {
+            world.engine.set_policy(policy());
+            restart(&mut world);
+        }
+        let lines = pass(&mut world, 9 * HOUR);
+        assert!(
+            lines.len() == 1 && lines[0].starts_with("⚪ am: removed"),
+            "{lines:?}"
+        );
+        assert_eq!(
+            world
+                .engine
+                .senders()
+                .filter(|(name, _)| *name == "am")
+                .count(),
+            0
+        );
+    }
+}
+
+#[test]
+fn a_reload_gives_time_to_a_new_sender_and_none_to_one_that_was_expected() {
+    let mut world = started(policy());
+    world.wait(HOUR).reload(after_setup());
+    assert_eq!(pass(&mut world, 5 * MINUTE - 1), [""; 0]);
+    world.reload(after_setup());
+    assert_eq!(pass(&mut world, 1).len(), 1);
+}
+
+#[test]
+fn a_reload_does_not_delay_the_alerts_that_a_start_delays() {
+    let is_sent_at_once = |change: fn(&mut World) -> &mut World| {
+        let mut world = started(policy());
+        change(world.wait(HOUR));
+        let began = i64::try_from(HOUR).unwrap() - 5;
+        let alert = alert("AlertmanagerNotSending", "critical", "am", began);
+        world.receive(hook("a", &[alert]));
+        !pass(&mut world, 1).is_empty()
+    };
+    assert!(!is_sent_at_once(World::configure));
+    assert!(is_sent_at_once(|world| world.reload(policy())));
+}
+
+#[test]
 fn the_alert_about_a_stopped_target_ends_when_the_target_is_removed() {
     let mut world = World::new(policy());
     world.receive(hook("a", &[warning("tank")]));

@@ -115,7 +115,14 @@ impl World {
         self
     }
 
-    /// The router starts, or its configuration was loaded again.
+    /// The running router gets another configuration.
+    pub(crate) fn reload(&mut self, policy: Policy) -> &mut Self {
+        self.engine.set_policy(policy);
+        self.apply(&self.engine.event_for_reload());
+        self
+    }
+
+    /// The router starts.
     pub(crate) fn configure(&mut self) -> &mut Self {
         self.apply(&self.engine.event_for_policy());
         self

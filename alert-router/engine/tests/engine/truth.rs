@@ -1,7 +1,7 @@
 //! What webhooks mean: duplicates, absence, cut-off lists, late words of redundant senders.
 
 use gjallarhorn_engine::event::Event;
-use gjallarhorn_engine::{Severity, DecisionKind, Kind, Status, Webhook};
+use gjallarhorn_engine::{DecisionKind, Kind, Severity, Status, Webhook};
 
 use crate::support::*;
 

@@ -753,7 +753,10 @@ fn a_watchdog_that_only_the_api_has_ends_an_alert_and_is_no_heartbeat() {
 #[test]
 fn the_events_of_an_earlier_release_are_replayed_as_it_applied_them() {
     let mut house = House::new(policy());
-    house.world.engine.replay_with(gjallarhorn_engine::Behaviour::BelievesEveryEnd);
+    house
+        .world
+        .engine
+        .replay_with(gjallarhorn_engine::Behaviour::BelievesEveryEnd);
     house.send(&suspended()).pass(10).take();
     assert_eq!(house.send(&over(&suspended())).marks(), "✅ ✅");
 }

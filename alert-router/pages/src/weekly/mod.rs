@@ -77,10 +77,11 @@ impl Reporter {
     async fn send_if_due(&self, target: &TargetName) -> Result<()> {
         let Controls { shared, events, .. } = &*self.controls;
         let day = last_due(shared.clock.now(), TimeZone::system())?.to_string();
-        if shared.engine().last_weekly_report(target) == Some(&day) {
+        // A machine may boot with a clock that is before the last report. The dates sort as text.
+        if shared.engine().last_weekly_report(target) >= Some(&day) {
             return Ok(());
         }
-        let by_partner = shared.partner().view.last_weekly_report(target) == Some(&day);
+        let by_partner = shared.partner().view.last_weekly_report(target) >= Some(&day);
         if !by_partner {
             if !shared.may_use(target) {
                 return Ok(());

@@ -552,11 +552,9 @@ fn an_alert_is_published_on_an_ntfy_topic() {
 #[test]
 fn runbooks_are_served_and_messages_lead_there() {
     let router = Router::with_token("external_url: http://pi.lan:19193/\n");
-    assert!(
-        router.ask("GET", "/runbooks", "").1.contains(
-            "/runbooks/ZfsPoolDegraded\"><b>ZfsPoolDegraded</b><br>The pool still serves"
-        )
-    );
+    assert!(router.ask("GET", "/runbooks", "").1.contains(
+        "/runbooks/ZfsPoolDegraded\"><b>ZfsPoolDegraded</b><br>The pool works with fewer"
+    ));
     let (status, page) = router.ask("GET", "/runbooks/HaNotEnabled", "");
     assert!(
         status == 200 && page.contains("<td>") && page.contains("href=\"/runbooks/QuorumLost\""),

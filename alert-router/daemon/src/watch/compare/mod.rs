@@ -8,7 +8,7 @@ mod comparison;
 mod held;
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use gjallarhorn_engine::event::Event;
@@ -38,6 +38,7 @@ const WATCHDOG_LATE: Duration = Duration::from_secs(3 * 60);
 /// Starts the comparisons.
 pub(crate) fn start(
     alertmanagers: Alertmanagers,
+    comparison: Arc<Mutex<Comparison>>,
     endpoint: Arc<WebhookEndpoint>,
     tasks: &mut JoinSet<()>,
 ) {
@@ -45,7 +46,7 @@ pub(crate) fn start(
     *lock(&endpoint.shared.comparisons) = Some(requests);
 
     tasks.spawn(async move {
-        let (mut comparison, mut failed) = (Comparison::default(), false);
+        let mut failed = false;
         loop {
             let pause = pause(&endpoint.shared.engine(), endpoint.shared.clock.now());
             // Whoever has asked waits until this is dropped.
@@ -56,7 +57,7 @@ pub(crate) fn start(
                     answer.follow_moves(&endpoint.shared.engine());
                     let now = endpoint.shared.clock.now();
                     let senders = senders(&endpoint.shared.engine(), &answer, now);
-                    let differences = comparison.compare(Instant::now(), &senders, &answer);
+                    let differences = lock(&comparison).compare(Instant::now(), &senders, &answer);
                     drop(answer);
                     for (sender, differences) in senders.iter().zip(differences) {
                         correct(&endpoint, &sender.name, differences).await;

@@ -174,7 +174,10 @@ fn a_group_is_suppressed_if_all_its_alerts_are() {
         ("-Pool", silenced, None),
         ("?Pool ?Disk", silenced, None),
     ] {
-        let changed = suppressed(&firing(&["Pool", "Disk"], before), &suppressions(&answer(listed)));
+        let changed = suppressed(
+            &firing(&["Pool", "Disk"], before),
+            &suppressions(&answer(listed)),
+        );
         let wanted = after.map(|suppression| (GroupId("odin".into()), suppression));
         assert_eq!(
             changed,

@@ -93,7 +93,7 @@ impl State {
                     context.at,
                 );
             }
-            self.record_ends(&group, &transitions.ended().collect(), true);
+            self.record_ends(context, &group, &transitions.ended().collect(), true);
             group.conclude(context, id, &transitions, &watchdogs);
             if group.unknown().count() != unknown {
                 changed.push(id.clone());
@@ -129,6 +129,7 @@ impl State {
     /// says that no webhook has reported them.
     pub(crate) fn record_ends(
         &mut self,
+        context: &Context<'_>,
         group: &Group,
         keys: &BTreeSet<&AlertKey>,
         is_inferred: bool,
@@ -140,9 +141,15 @@ impl State {
             .alerts
             .iter()
             .filter(|alert| !alert.firing && keys.contains(&alert.key));
-        let is_unsent = is_inferred || group.muting.suppression.is_some();
-        for alert in ended.filter(|alert| alert.was_followed() || is_unsent) {
-            sender.ended.record(alert, is_unsent);
+        for alert in ended {
+            // Alertmanager gives up a webhook that a frozen router reads only later.
+            let is_late = alert
+                .ended_at
+                .is_some_and(|at| context.at.since(at) >= context.policy.late_after);
+            let is_unsent = is_inferred || is_late || group.muting.suppression.is_some();
+            if alert.was_followed() || is_unsent {
+                sender.ended.record(alert, is_unsent);
+            }
         }
     }
 

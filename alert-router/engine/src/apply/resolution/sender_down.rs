@@ -127,8 +127,9 @@ impl State {
     pub(crate) fn report_silent_senders(&mut self, context: &mut Context<'_>) {
         let mut silent = Vec::new();
         for (name, sender) in self.senders.iter().filter(|(_, sender)| !sender.silent) {
+            let watched_since = sender.watched_since(self.started_at);
             if let Some(since) =
-                sender.silent_since(name, context.at, context.policy, self.started_at)
+                sender.silent_since(name, context.at, context.policy, watched_since)
             {
                 silent.push((name.clone(), since));
             }
@@ -220,9 +221,20 @@ impl State {
         })
     }
 
-    /// A person closes a group. If it reports a sender that was removed or renamed, that sender is
-    /// no longer expected.
-    pub(crate) fn forget_sender(&mut self, context: &mut Context<'_>, id: &GroupId) {
+    /// The group that reports a sender as silent, if there is one.
+    pub(crate) fn sender_alert(&self, name: &str) -> Option<GroupId> {
+        let mut groups = self.groups.iter();
+        let (id, _) = groups.find(|(_, group)| group.silent_sender() == Some(name))?;
+        Some(id.clone())
+    }
+
+    /// Ends a group that reports a sender that was removed or renamed, and forgets that sender.
+    pub(crate) fn forget_sender(
+        &mut self,
+        context: &mut Context<'_>,
+        id: &GroupId,
+        why: &'static str,
+    ) {
         let group = self
             .groups
             .get(id)
@@ -232,12 +244,7 @@ impl State {
         };
         self.senders.remove(&name);
         self.outage.take_if(|outage| outage.sender == name);
-        self.end_all(
-            context,
-            std::slice::from_ref(id),
-            Ending::Removed,
-            "a person has closed it",
-        );
+        self.end_all(context, std::slice::from_ref(id), Ending::Removed, why);
     }
 
     fn outage_of(&self, name: &str) -> Option<&Outage> {

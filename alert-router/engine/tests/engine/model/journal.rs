@@ -58,7 +58,7 @@ impl Journal {
     pub(super) fn reload(&mut self, at: Timestamp, policy: Policy) {
         self.policy = policy.clone();
         self.engine.set_policy(policy);
-        self.apply(at, &self.engine.event_for_policy());
+        self.apply(at, &self.engine.event_for_reload());
         self.checkpoint();
     }
 

@@ -138,6 +138,8 @@ struct Model {
     named: BTreeSet<(TargetName, String)>,
     /// What the ledger last said about the hold of each thing.
     reasons: BTreeMap<String, String>,
+    /// The groups that were silenced at some time.
+    silenced: BTreeSet<GroupId>,
     deliveries: u64,
 }
 
@@ -155,6 +157,7 @@ impl Model {
             explained: BTreeSet::new(),
             named: BTreeSet::new(),
             reasons: BTreeMap::new(),
+            silenced: BTreeSet::new(),
             deliveries: 0,
         };
         let configured = model.journal.engine.event_for_policy();
@@ -284,6 +287,7 @@ impl Model {
                 let until =
                     Suppression::Silenced(self.now.after(Duration::from_secs(hours * 3600)));
                 if let Some(group) = self.journal.engine.reported_groups("am").into_iter().next() {
+                    self.silenced.insert(group.id.clone());
                     // A silenced alert waits, and needs no message if it ends meanwhile.
                     self.urgent.retain(|(_, urgent), _| *urgent != group.id);
                     let alerts = group.alerts.iter().cloned();
@@ -402,8 +406,17 @@ impl Model {
         self.drain();
     }
 
-    /// Every peer is well again, and time passes until nothing is left to tell.
+    /// Every peer is well again, each silence ends, and time passes until nothing is left to tell.
     fn drain(&mut self) {
+        for group in self.journal.engine.reported_groups("am") {
+            if let Some(event) = group.event_for_silences(|_| Some(None)) {
+                self.apply(&event);
+            }
+        }
+        for group in std::mem::take(&mut self.silenced) {
+            let suppression = None;
+            self.apply(&Event::Suppressed { group, suppression });
+        }
         for target in [discord(), mail()] {
             self.apply(&Event::Resumed { target });
         }

@@ -10,8 +10,8 @@ use std::time::Duration;
 
 use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{
-    Alert, AlertKey, DeliveryId, GroupId, Next, Notification, Outcome, Reaction, ReactionChange, Severity, Suppression,
-    TargetName, Timestamp, Webhook,
+    Alert, AlertKey, DeliveryId, GroupId, Next, Notification, Outcome, Reaction, ReactionChange,
+    Severity, Suppression, TargetName, Timestamp, Webhook,
 };
 
 use super::chain::Alertmanager;
@@ -31,6 +31,10 @@ struct House {
     alertmanager: Alertmanager,
     /// The alerts that fire, by the name of their thing.
     firing: BTreeMap<&'static str, Alert>,
+    /// Since when each thing fails, as far as the router can know.
+    failing_since: BTreeMap<&'static str, Timestamp>,
+    /// The things whose end Alertmanager may not have sent yet. It sends none if they fail again.
+    unsent_ends: Vec<&'static str>,
     /// When Alertmanager next sends what is due.
     flush_at: Timestamp,
     /// When Alertmanager has sent the last change at the latest.
@@ -69,6 +73,8 @@ impl House {
             now: Timestamp::from_secs(midnight.secs() - 86_400),
             alertmanager: Alertmanager::default(),
             firing: BTreeMap::new(),
+            failing_since: BTreeMap::new(),
+            unsent_ends: Vec::new(),
             flush_at: midnight,
             settled_at: midnight,
             unaccepted: BTreeMap::new(),
@@ -179,9 +185,13 @@ impl House {
             let alert = alert_of(thing(name), self.now);
             self.alertmanager.receive(alert.clone(), self.now);
             self.firing.insert(name, alert);
+            if !self.unsent_ends.contains(&name) {
+                self.failing_since.insert(name, self.now);
+            }
             return;
         };
 
+        self.unsent_ends.push(name);
         alert.ends_at = Some(self.now);
         if thing(name).rule != "Other" {
             alert = proven(&alert);
@@ -204,6 +214,9 @@ impl House {
             }
             if self.router_back_at.is_some_and(|at| at <= self.now) {
                 self.start_router();
+            }
+            if self.router_back_at.is_none() && self.settled_at <= self.now {
+                self.unsent_ends.clear();
             }
             let router_at = self.router_back_at.or_else(|| self.run_router());
 
@@ -262,9 +275,8 @@ impl House {
 
     fn compare_silences(&mut self) {
         for group in self.journal.engine.reported_groups("am") {
-            let silence_of = |key: &AlertKey| {
-                Some(self.alertmanager.silenced_until(&key.fingerprint, self.now))
-            };
+            let silence_of =
+                |key: &AlertKey| Some(self.alertmanager.silenced_until(&key.fingerprint, self.now));
             if let Some(event) = group.event_for_silences(silence_of) {
                 self.apply(&event);
             }
@@ -353,7 +365,9 @@ impl House {
                 target: notification.attempt.target.clone(),
                 severity: notification.severity,
                 is_digest: notification.groups.len() > 1,
-                things: names.filter(|name| text.contains(&format!("{name} fails"))).collect(),
+                things: names
+                    .filter(|name| text.contains(&format!("{name} fails")))
+                    .collect(),
             });
         }
 

@@ -44,7 +44,10 @@ impl House {
         for notified in &notification.groups {
             let shown = self.shown(&notified.group);
             let is_free = |one: &&Shown| {
-                let is_silenced = self.alertmanager.silenced_until(&one.thing, self.now).is_some();
+                let is_silenced = self
+                    .alertmanager
+                    .silenced_until(&one.thing, self.now)
+                    .is_some();
                 let is_held = one.hold.as_ref().is_some_and(|hold| {
                     let is_of_one_target = hold.why == Why::Batch || is_behind;
                     let lasts = hold.until.is_none_or(|until| until > self.now);
@@ -79,15 +82,16 @@ impl House {
     pub(super) fn check_that_free_alerts_are_sent(&self) {
         for group in self.journal.engine.firing_groups() {
             for one in self.shown(&group.id) {
-                let Some(firing) = self.firing.get(one.thing.as_str()) else {
+                if !self.firing.contains_key(one.thing.as_str()) {
                     continue;
-                };
+                }
                 // The router may not have its latest start yet.
                 if one.severity == Severity::Info || self.settled_at > self.now {
                     continue;
                 }
 
-                let mut sounds = self.sounds.iter().filter(|sound| sound.at >= firing.starts_at);
+                let since = self.failing_since[one.thing.as_str()];
+                let mut sounds = self.sounds.iter().filter(|sound| sound.at >= since);
                 let has_rung = sounds.any(|sound| {
                     // A digest shows only its first alert on a lock screen.
                     sound.things.contains(&one.thing.as_str()) || sound.is_digest
@@ -128,7 +132,11 @@ fn sounds(hour: u64, steps: &[Step]) -> Vec<String> {
     let on_phone = house.sounds.iter().filter(|one| one.target == discord());
     let lines = on_phone.map(|one| {
         let minute = &clock(one.at)[2..7];
-        format!("{minute} {} {}", one.severity.as_str(), one.things.join(" "))
+        format!(
+            "{minute} {} {}",
+            one.severity.as_str(),
+            one.things.join(" ")
+        )
     });
     lines.collect()
 }
@@ -141,7 +149,7 @@ fn an_alert_that_is_silenced_at_night_rings_only_when_its_silence_ends() {
     let beside_another = [Flip("root"), Flip("data"), Wait(5), Silence("root", 595)];
     assert_eq!(
         sounds(23, &beside_another),
-        ["07:00 warning data", "09:00 warning root"]
+        ["07:00 warning data", "09:00 warning root data"]
     );
 
     let repaired = [Flip("tank"), Silence("tank", 600), Wait(5), Flip("tank")];
@@ -189,7 +197,12 @@ fn a_new_route_holds_for_an_alert_that_is_open() {
     let dropped = [Flip("root"), Wait(5), Reload(Routes::DropRoot), Wait(3000)];
     assert_eq!(sounds(23, &dropped), [""; 0]);
 
-    let moved = [Flip("root"), Wait(5), Reload(Routes::FullToMail), Wait(3000)];
+    let moved = [
+        Flip("root"),
+        Wait(5),
+        Reload(Routes::FullToMail),
+        Wait(3000),
+    ];
     assert_eq!(sounds(12, &moved), ["12:00 warning root"]);
 
     // The target that was notified gets the end, and no page lists a dropped alert.
@@ -210,6 +223,6 @@ fn a_maintenance_holds_its_alert_beside_one_that_the_quiet_hours_hold() {
     ];
     assert_eq!(
         sounds(23, &steps)[..2],
-        ["07:00 warning docs", "08:30 critical photos"]
+        ["07:00 warning docs", "08:30 critical photos docs"]
     );
 }
