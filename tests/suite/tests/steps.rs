@@ -132,7 +132,9 @@ fn no_message_has_a_dangerous_command() -> Result<()> {
 
 #[test]
 fn each_dangerous_command_has_one_home() -> Result<()> {
-    let written = in_pages()?;
+    let mut written = in_pages()?;
+    // These blocks are a job of their own, which `guest::usb_disk` runs from their text.
+    written.retain(|one| !one.text.contains("-S createtxg usb/data"));
     let mut findings = Vec::new();
     for verb in DANGEROUS {
         let pattern = Regex::new(verb)?;

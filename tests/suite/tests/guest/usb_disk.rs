@@ -42,6 +42,8 @@ impl Server {
             guest: Guest::start(&[])?,
             _turn: turn,
         };
+        // The guest has no sudo, and its commands run as root.
+        server.run("ln -s env /usr/bin/sudo")?;
         // All days of a test but the last lie in one month.
         server.run("date -s 2030-12-31 && /rig/backups pools")?;
         Ok(server)
@@ -189,7 +191,7 @@ fn the_copies_of_earlier_manuals_go_on_without_a_loss() -> Result<()> {
     }
 
     // The last way out keeps the old copy. The new one is made as in 0.6.0, and so is mounted.
-    let rename = block("zfs rename")?;
+    let rename = block("usb/data-old")?;
     server.run(&format!(
         "{rename}\n{OF_0_6}\ntouch /mnt/usb/usb/data/letter\n{EXPORT}\n{IMPORT}"
     ))?;
