@@ -33,7 +33,7 @@ alerts:
           "alert_id", "/", "job", "instance"
         )
         # The data that shows health.
-        or gjallarhorn:current{alertname="AioExhausted",alert_group!~".*-optional"}
+        or gjallarhorn:current{alertname="AioExhausted"}
         and on (job, instance) (host_aio_requests and host_aio_requests_max)
       annotations:
         condition: floor(100 * host_aio_requests / host_aio_requests_max) >= <<percent>>
@@ -668,11 +668,11 @@ alerts:
               0 * backup_free_bytes + on (job, target) group_left () max by (job, target) (last_over_time(backup_free_bytes[1h] offset 7d) unless on (job, instance) up)
             )
           )
-          and on (job, instance, target) (gjallarhorn:held{alertname="BackupSpaceLow",alert_group!~".*-optional"} >= <<for_seconds>> or gjallarhorn:held{alertname="BackupSpaceLow",alert_group!~".*-optional"} and on (alert_id) (gjallarhorn:alert:open{alertname="BackupSpaceLow",alert_group!~".*-optional"} and <<fired>>)),
+          and on (job, instance, target) (gjallarhorn:held{alertname="BackupSpaceLow"} >= <<for_seconds>> or gjallarhorn:held{alertname="BackupSpaceLow"} and on (alert_id) (gjallarhorn:alert:open{alertname="BackupSpaceLow"} and <<fired>>)),
           "alert_id", "/", "job", "instance", "target"
         )
         # The data that shows health.
-        or gjallarhorn:current{alertname="BackupSpaceLow",alert_group!~".*-optional"}
+        or gjallarhorn:current{alertname="BackupSpaceLow"}
         and on (job, instance, target) (
           backup_free_bytes
           and on (job, instance, target) max by (job, instance, target) (
@@ -769,7 +769,7 @@ alerts:
           "alert_id", "/", "job", "instance", "target", "item"
         )
         # The data that shows health.
-        or gjallarhorn:current{alertname="BackupVerifyOverdue",alert_group!~".*-optional"}
+        or gjallarhorn:current{alertname="BackupVerifyOverdue"}
         and on (job, instance, target, item) (backup_verified_timestamp_seconds)
       annotations:
         condition: floor((time() - backup_verified_timestamp_seconds) / 86400) >= <<days>>
@@ -1023,7 +1023,7 @@ alerts:
           "alert_id", "/", "job", "instance"
         )
         # The data that shows health.
-        or gjallarhorn:current{alertname="DqliteCpuHigh",alert_group!~".*-optional"}
+        or gjallarhorn:current{alertname="DqliteCpuHigh"}
         and on (job, instance) (100 * irate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m]) < <<percent>>)
       annotations:
         condition: floor(100 * rate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m])) >= <<percent>>
@@ -1882,7 +1882,7 @@ alerts:
           "alert_id", "/", "cluster"
         )
         # The data that shows health.
-        or gjallarhorn:current{alertname="LeaderFlapping",alert_group!~".*-optional"}
+        or gjallarhorn:current{alertname="LeaderFlapping"}
         and on (cluster) (
           quorum_leader_changes_total
           and on (cluster) quorum_leader_changes_total offset 13m
@@ -2109,11 +2109,11 @@ alerts:
           max by (cluster, peer) (quorum_peer_up) == 1
           # What keeps it firing.
           or on (job, instance, cluster, peer) (quorum_peer_up == 0)
-          and on (job, instance, cluster, peer) (gjallarhorn:held{alertname="PartialPartition",alert_group!~".*-optional"} >= <<for_seconds>> or gjallarhorn:held{alertname="PartialPartition",alert_group!~".*-optional"} and on (alert_id) (gjallarhorn:alert:open{alertname="PartialPartition",alert_group!~".*-optional"} and <<fired>>)),
+          and on (job, instance, cluster, peer) (gjallarhorn:held{alertname="PartialPartition"} >= <<for_seconds>> or gjallarhorn:held{alertname="PartialPartition"} and on (alert_id) (gjallarhorn:alert:open{alertname="PartialPartition"} and <<fired>>)),
           "alert_id", "/", "job", "instance", "cluster", "peer"
         )
         # The data that shows health.
-        or gjallarhorn:current{alertname="PartialPartition",alert_group!~".*-optional"}
+        or gjallarhorn:current{alertname="PartialPartition"}
         and on (job, instance, cluster, peer) (quorum_peer_up)
   PiClockBelowRequested:
     set: optional
@@ -2167,12 +2167,12 @@ alerts:
           # The fault.
           rpi_fan_expected == 0 and max_over_time(rpi_fan_expected[1d]) == 1
           # What keeps it firing.
-          or on (job, instance) (rpi_fan_expected == 0 and on (job, instance) gjallarhorn:held{alertname="PiFanGone",alert_group!~".*-optional"} < 23 * 3600)
-          and on (job, instance) (gjallarhorn:held{alertname="PiFanGone",alert_group!~".*-optional"} >= <<for_seconds>> or gjallarhorn:held{alertname="PiFanGone",alert_group!~".*-optional"} and on (alert_id) (gjallarhorn:alert:open{alertname="PiFanGone",alert_group!~".*-optional"} and <<fired>>)),
+          or on (job, instance) (rpi_fan_expected == 0 and on (job, instance) gjallarhorn:held{alertname="PiFanGone"} < 23 * 3600)
+          and on (job, instance) (gjallarhorn:held{alertname="PiFanGone"} >= <<for_seconds>> or gjallarhorn:held{alertname="PiFanGone"} and on (alert_id) (gjallarhorn:alert:open{alertname="PiFanGone"} and <<fired>>)),
           "alert_id", "/", "job", "instance"
         )
         # The data that shows health.
-        or gjallarhorn:current{alertname="PiFanGone",alert_group!~".*-optional"}
+        or gjallarhorn:current{alertname="PiFanGone"}
         and on (job, instance) (rpi_fan_expected == 1)
   PiFanStalled:
     set: essential
@@ -2201,11 +2201,11 @@ alerts:
           rpi_fan_stalled == 1 unless on (job, instance) max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) < <<celsius>>
           # What keeps it firing.
           or on (job, instance, fan) (rpi_fan_stalled == 1)
-          and on (job, instance, fan) (gjallarhorn:held{alertname="PiFanStalled",alert_group!~".*-optional"} >= <<for_seconds>> or gjallarhorn:held{alertname="PiFanStalled",alert_group!~".*-optional"} and on (alert_id) (gjallarhorn:alert:open{alertname="PiFanStalled",alert_group!~".*-optional"} and <<fired>>)),
+          and on (job, instance, fan) (gjallarhorn:held{alertname="PiFanStalled"} >= <<for_seconds>> or gjallarhorn:held{alertname="PiFanStalled"} and on (alert_id) (gjallarhorn:alert:open{alertname="PiFanStalled"} and <<fired>>)),
           "alert_id", "/", "job", "instance", "fan"
         )
         # The data that shows health.
-        or gjallarhorn:current{alertname="PiFanStalled",alert_group!~".*-optional"}
+        or gjallarhorn:current{alertname="PiFanStalled"}
         and on (job, instance, fan) (rpi_fan_stalled)
   PiHot:
     set: optional
@@ -2303,7 +2303,7 @@ alerts:
           "alert_id", "/", "job", "instance"
         )
         # The data that shows health.
-        or gjallarhorn:current{alertname="PiRtcCellLow",alert_group!~".*-optional"}
+        or gjallarhorn:current{alertname="PiRtcCellLow"}
         and on (job, instance) (rpi_rtc_battery_volts > 0.5)
       annotations:
         condition: rpi_rtc_battery_volts > 0.5 and rpi_rtc_battery_volts < <<volts>>

@@ -10,7 +10,7 @@ groups:
   rules:
 
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-backup-upkeep"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-backup-upkeep"}[1d]) >= 0
     labels:
       alert_group: gjallarhorn-backup-upkeep
 
@@ -54,7 +54,7 @@ groups:
         "alert_id", "/", "job", "instance", "target", "item"
       )
       # The data that shows health.
-      or gjallarhorn:current{alertname="BackupTakesTooLong",alert_group!~".*-optional"}
+      or gjallarhorn:current{alertname="BackupTakesTooLong"}
       and on (job, instance, target, item) (
         backup_last_success_timestamp_seconds
         unless on (job, instance, target) label_replace(gjallarhorn_source_up{role="backup"} == 0, "target", "$1", "item", "(.*)")
@@ -75,7 +75,7 @@ groups:
         "alert_id", "/", "job", "instance", "target", "item"
       )
       # The data that shows health.
-      or gjallarhorn:current{alertname="BackupInFuture",alert_group!~".*-optional"}
+      or gjallarhorn:current{alertname="BackupInFuture"}
       and on (job, instance, target, item) (
         backup_in_future_timestamp_seconds
         or backup_last_success_timestamp_seconds
@@ -96,7 +96,7 @@ groups:
         "alert_id", "/", "job", "instance", "target"
       )
       # The data that shows health.
-      or gjallarhorn:current{alertname="BackupStaleLock",alert_group!~".*-optional"}
+      or gjallarhorn:current{alertname="BackupStaleLock"}
       and on (job, instance, target) (backup_stale_locks)
     labels:
       alert_group: gjallarhorn-backup-upkeep
@@ -118,11 +118,11 @@ groups:
             0 * backup_free_bytes + on (job, target) group_left () max by (job, target) (last_over_time(backup_free_bytes[1h] offset 7d) unless on (job, instance) up)
           )
         )
-        and on (job, instance, target) gjallarhorn:held{alertname="BackupSpaceLow",alert_group!~".*-optional"} >= 21600,
+        and on (job, instance, target) gjallarhorn:held{alertname="BackupSpaceLow"} >= 21600,
         "alert_id", "/", "job", "instance", "target"
       )
       # The data that shows health.
-      or gjallarhorn:current{alertname="BackupSpaceLow",alert_group!~".*-optional"}
+      or gjallarhorn:current{alertname="BackupSpaceLow"}
       and on (job, instance, target) (
         backup_free_bytes
         and on (job, instance, target) max by (job, instance, target) (
@@ -144,7 +144,7 @@ groups:
         "alert_id", "/", "job", "instance", "target", "item"
       )
       # The data that shows health.
-      or gjallarhorn:current{alertname="BackupVerifyOverdue",alert_group!~".*-optional"}
+      or gjallarhorn:current{alertname="BackupVerifyOverdue"}
       and on (job, instance, target, item) (backup_verified_timestamp_seconds)
     labels:
       alert_group: gjallarhorn-backup-upkeep
@@ -162,7 +162,7 @@ groups:
         "alert_id", "/", "kind", "location"
       )
       # The data that shows health.
-      or gjallarhorn:current{alertname="BackupWatchedTwice",alert_group!~".*-optional"}
+      or gjallarhorn:current{alertname="BackupWatchedTwice"}
       and on (kind, location) backup_target_info
       # An exporter that does not answer still has its target.
       unless on (kind, location) (
@@ -254,8 +254,6 @@ groups:
       # A new fault. If a plain rule of an earlier release had it, or its old group, that time counts.
       or on (alertname, severity, alert_id) (
         0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-upkeep",alert_state="fault"}[1ms])))
-        + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1h]))
-        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-upkeep",alert_state="fault"}[1ms])))
         + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
         or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-upkeep",alert_state="fault"}[1ms])))
       ) unless ignoring (alert_id) gjallarhorn:alert:open
@@ -326,7 +324,7 @@ groups:
 
   # BackupTakesTooLong, from rules/source/essential/backup-upkeep.yaml
   - alert: BackupTakesTooLong
-    expr: gjallarhorn:alert:value{alertname="BackupTakesTooLong",alert_group!~".*-optional"} and gjallarhorn:alert:lasted >= 300
+    expr: gjallarhorn:alert:value{alertname="BackupTakesTooLong"} and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -335,7 +333,7 @@ groups:
       action: 'Look whether it still reads or writes: `systemctl status UNIT`, `sudo iotop -o`. If it does not, stop it and start it again.'
       condition: time() - backup_running_since_timestamp_seconds and backup_run_deadline_timestamp_seconds < time()
       description: The next backup cannot start, or runs beside this one.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupTakesTooLong",alert_group!~".*-optional",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupTakesTooLong",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ $labels.target }}: {{ with $labels.item }}{{ reReplaceAll "^(.{28}).{3,}$" "$1…" . }}, {{ end }}long backup run alert cleared'
       runbook_url: /runbooks/BackupTakesTooLong
       summary: |-
@@ -347,7 +345,7 @@ groups:
 
   # BackupInFuture, from rules/source/essential/backup-upkeep.yaml
   - alert: BackupInFuture
-    expr: gjallarhorn:alert:value{alertname="BackupInFuture",alert_group!~".*-optional"} and gjallarhorn:alert:lasted >= 300
+    expr: gjallarhorn:alert:value{alertname="BackupInFuture"} and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -356,7 +354,7 @@ groups:
       action: Compare `date` on the host that makes the backup and on {{ stripPort $labels.instance }}. Correct the clock, then delete the backup with the wrong time, as the runbook says.
       condition: backup_in_future_timestamp_seconds - time() > 0
       description: It does not count before its time has come, so the backup may be reported as overdue.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupInFuture",alert_group!~".*-optional",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupInFuture",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ $labels.target }}: {{ with $labels.item }}{{ reReplaceAll "^(.{28}).{3,}$" "$1…" . }}, {{ end }}backup in the future alert cleared'
       runbook_url: /runbooks/BackupInFuture
       summary: |-
@@ -367,7 +365,7 @@ groups:
 
   # BackupStaleLock, from rules/source/essential/backup-upkeep.yaml
   - alert: BackupStaleLock
-    expr: gjallarhorn:alert:value{alertname="BackupStaleLock",alert_group!~".*-optional"} and gjallarhorn:alert:lasted >= 3600
+    expr: gjallarhorn:alert:value{alertname="BackupStaleLock"} and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
@@ -380,7 +378,7 @@ groups:
         Check that no job still runs, then remove the stale locks. The runbook has the command.{{ end }}
       condition: backup_stale_locks > 0
       description: A run was interrupted and did not clean up.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupStaleLock",alert_group!~".*-optional",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupStaleLock",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ $labels.target }}: stale lock alert cleared'
       runbook_url: /runbooks/BackupStaleLock
       summary: |-
@@ -391,7 +389,7 @@ groups:
 
   # BackupSpaceLow, from rules/source/essential/backup-upkeep.yaml
   - alert: BackupSpaceLow
-    expr: gjallarhorn:alert:value{alertname="BackupSpaceLow",alert_group!~".*-optional"} and gjallarhorn:alert:lasted >= 21600
+    expr: gjallarhorn:alert:value{alertname="BackupSpaceLow"} and gjallarhorn:alert:lasted >= 21600
     labels:
       alert_group: ''
       alert_id: ''
@@ -400,14 +398,14 @@ groups:
       action: See what uses the space, then add a disk, or delete old backups as the runbook says.
       condition: backup_free_bytes < on (job, instance, target) group_left () 0.5 * max by (job, instance, target) (last_over_time(backup_free_bytes[1h] offset 7d))
       description: The backups stop when the disk is full.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupSpaceLow",alert_group!~".*-optional",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupSpaceLow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ $labels.target }}: low backup space alert cleared'
       runbook_url: /runbooks/BackupSpaceLow
       summary: '{{ $labels.target }}: {{ humanize1024 $value }}B left for backups, full within a week at this rate. Make room'
 
   # BackupVerifyOverdue, from rules/source/essential/backup-upkeep.yaml
   - alert: BackupVerifyOverdue
-    expr: gjallarhorn:alert:value{alertname="BackupVerifyOverdue",alert_group!~".*-optional"}
+    expr: gjallarhorn:alert:value{alertname="BackupVerifyOverdue"}
     labels:
       alert_group: ''
       alert_id: ''
@@ -416,14 +414,14 @@ groups:
       action: 'Start the verification by hand: `sudo gjallarhorn-exporter run --target {{ $labels.target | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*" "''$0''" }} --event verify -- COMMAND`. Then see why its timer did not.'
       condition: floor((time() - backup_verified_timestamp_seconds) / 86400) >= 35
       description: Damaged backups look good until somebody reads them.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupVerifyOverdue",alert_group!~".*-optional",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupVerifyOverdue",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ $labels.target }}: overdue verification alert cleared'
       runbook_url: /runbooks/BackupVerifyOverdue
       summary: '{{ $labels.target }}: backups were last verified {{ $value }} days ago. Verify them again'
 
   # BackupWatchedTwice, from rules/source/essential/backup-upkeep.yaml
   - alert: BackupWatchedTwice
-    expr: gjallarhorn:alert:value{alertname="BackupWatchedTwice",alert_group!~".*-optional"} and gjallarhorn:alert:lasted >= 3600
+    expr: gjallarhorn:alert:value{alertname="BackupWatchedTwice"} and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
@@ -432,7 +430,7 @@ groups:
       action: Ask Prometheus for `backup_target_info{kind="{{ $labels.kind }}"}` to see which they are. Remove the target from `/etc/gjallarhorn/exporter.yaml` on all but one.
       condition: count by (kind, location) (group by (instance, kind, location) (backup_target_info{kind=~"velero|cronjobs|volumesnapshots"})) > 1
       description: Each of these exporters watches the backups of the whole cluster.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupWatchedTwice",alert_group!~".*-optional",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupWatchedTwice",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ $labels.kind }}: watched twice alert cleared'
       runbook_url: /runbooks/BackupWatchedTwice
       summary: '{{ $labels.kind }}: {{ $value }} exporters report the same backups, so each alert is sent {{ $value }} times. Keep one'

@@ -9,7 +9,7 @@ groups:
   rules:
 
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"}[1d]) >= 0
     labels:
       alert_group: gjallarhorn-datastore
       alert_urgent: ''
@@ -58,7 +58,7 @@ groups:
         "alert_id", "/", "cluster"
       )
       # The data that shows health.
-      or gjallarhorn:current{alertname="LeaderFlapping",alert_group!~".*-optional"}
+      or gjallarhorn:current{alertname="LeaderFlapping"}
       and on (cluster) (
         quorum_leader_changes_total
         and on (cluster) quorum_leader_changes_total offset 13m
@@ -83,7 +83,7 @@ groups:
         "alert_id", "/", "cluster"
       )
       # The data that shows health.
-      or gjallarhorn:current{alertname="SplitView",alert_group!~".*-optional"}
+      or gjallarhorn:current{alertname="SplitView"}
       and on (cluster) (quorum_leaders_claimed or quorum_leader_info)
     labels:
       alert_group: gjallarhorn-datastore
@@ -99,7 +99,7 @@ groups:
         "alert_id", "/", "job", "instance"
       )
       # The data that shows health.
-      or gjallarhorn:current{alertname="StoreCorrupt",alert_group!~".*-optional"}
+      or gjallarhorn:current{alertname="StoreCorrupt"}
       and on (job, instance) (quorum_store_corrupt_files)
     labels:
       alert_group: gjallarhorn-datastore
@@ -115,7 +115,7 @@ groups:
         "alert_id", "/", "job", "instance"
       )
       # The data that shows health.
-      or gjallarhorn:current{alertname="StoreGap",alert_group!~".*-optional"}
+      or gjallarhorn:current{alertname="StoreGap"}
       and on (job, instance) (quorum_store_gaps)
     labels:
       alert_group: gjallarhorn-datastore
@@ -131,7 +131,7 @@ groups:
         "alert_id", "/", "job", "instance"
       )
       # The data that shows health.
-      or gjallarhorn:current{alertname="AioExhausted",alert_group!~".*-optional"}
+      or gjallarhorn:current{alertname="AioExhausted"}
       and on (job, instance) (host_aio_requests and host_aio_requests_max)
     labels:
       alert_group: gjallarhorn-datastore
@@ -213,8 +213,6 @@ groups:
       # A new fault. If a plain rule of an earlier release had it, or its old group, that time counts.
       or on (alertname, severity, alert_id) (
         0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap",alert_state="fault"}[1ms])))
-        + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1h]))
-        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap",alert_state="fault"}[1ms])))
         + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
         or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datastore",alertname=~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap",alert_state="fault"}[1ms])))
       ) unless ignoring (alert_id) gjallarhorn:alert:open
@@ -290,7 +288,7 @@ groups:
 
   # LeaderFlapping, from rules/source/essential/datastore.yaml
   - alert: LeaderFlapping
-    expr: gjallarhorn:alert:value{alertname="LeaderFlapping",alert_group!~".*-optional"}
+    expr: gjallarhorn:alert:value{alertname="LeaderFlapping"}
     labels:
       alert_group: ''
       alert_id: ''
@@ -299,14 +297,14 @@ groups:
       action: 'Check the nodes that were leader: `iostat -x 5 3`, `top`, `free -m`. The usual causes are swap and slow SD cards.'
       condition: floor(max by (cluster) (increase(quorum_leader_changes_total[15m]))) >= 4
       description: The cluster keeps losing its leader because it answers too late, most often because of its disk.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="LeaderFlapping",alert_group!~".*-optional",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="LeaderFlapping",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ $labels.cluster }}: frequent elections alert cleared'
       runbook_url: /runbooks/LeaderFlapping
       summary: '{{ $labels.cluster }}: {{ $value }} leader elections in 15 min, each stops all writes for seconds. Check disks and load'
 
   # SplitView, from rules/source/essential/datastore.yaml
   - alert: SplitView
-    expr: gjallarhorn:alert:value{alertname="SplitView",alert_group!~".*-optional"} and gjallarhorn:alert:lasted >= 30
+    expr: gjallarhorn:alert:value{alertname="SplitView"} and gjallarhorn:alert:lasted >= 30
     labels:
       alert_group: ''
       alert_id: ''
@@ -315,14 +313,14 @@ groups:
       action: Run `gjallarhorn-exporter explain quorum` on every node and compare. Do not restart any node.
       condition: count(group by (member) (quorum_leader_info)) > 1 or max(quorum_leaders_claimed) > 1
       description: Exporters on different nodes see different leaders. Usually only one of them can store anything; if both do, the changes of one get lost.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SplitView",alert_group!~".*-optional",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SplitView",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ $labels.cluster }}: several leaders alert cleared'
       runbook_url: /runbooks/SplitView
       summary: '{{ $labels.cluster }}: {{ $value }} nodes are seen as leader, the cluster may be split. Check the network'
 
   # StoreCorrupt, from rules/source/essential/datastore.yaml
   - alert: StoreCorrupt
-    expr: gjallarhorn:alert:value{alertname="StoreCorrupt",alert_group!~".*-optional"} and gjallarhorn:alert:lasted >= 300
+    expr: gjallarhorn:alert:value{alertname="StoreCorrupt"} and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -331,14 +329,14 @@ groups:
       action: 'Check the disk: `sudo smartctl -iHA DISK`, or `sudo dmesg -T | grep -i mmc` for an SD card. Then delete the `corrupt-*` files.'
       condition: quorum_store_corrupt_files > 0
       description: dqlite renamed the damaged file and copied its content from another node. The disk may do it again.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="StoreCorrupt",alert_group!~".*-optional",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="StoreCorrupt",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ stripPort $labels.instance }}: corrupt datastore files alert cleared'
       runbook_url: /runbooks/StoreCorrupt
       summary: '{{ stripPort $labels.instance }}: dqlite found {{ $value }} corrupt {{ if eq $value 1.0 }}file{{ else }}files{{ end }} and repaired the datastore. Check the disk'
 
   # StoreGap, from rules/source/essential/datastore.yaml
   - alert: StoreGap
-    expr: gjallarhorn:alert:value{alertname="StoreGap",alert_group!~".*-optional"} and gjallarhorn:alert:lasted >= 300
+    expr: gjallarhorn:alert:value{alertname="StoreGap"} and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -347,14 +345,14 @@ groups:
       action: Do not restart this node now. When the other voters are up, let it leave the cluster and join again (runbook).
       condition: quorum_store_gaps > 0
       description: Log entries are missing on the disk of this node.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="StoreGap",alert_group!~".*-optional",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="StoreGap",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ stripPort $labels.instance }}: datastore log gap alert cleared'
       runbook_url: /runbooks/StoreGap
       summary: '{{ stripPort $labels.instance }}: datastore log has a gap, dqlite may not start again. Do not restart this node'
 
   # AioExhausted, from rules/source/essential/datastore.yaml
   - alert: AioExhausted
-    expr: gjallarhorn:alert:value{alertname="AioExhausted",alert_group!~".*-optional"} and gjallarhorn:alert:lasted >= 300
+    expr: gjallarhorn:alert:value{alertname="AioExhausted"} and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -363,7 +361,7 @@ groups:
       action: 'Raise the limit: `sudo sysctl -w fs.aio-max-nr=1048576`. To keep it, put the setting into `/etc/sysctl.d/60-aio.conf`.'
       condition: floor(100 * host_aio_requests / host_aio_requests_max) >= 90
       description: Programs on this host have reserved almost all asynchronous I/O requests that the kernel allows.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="AioExhausted",alert_group!~".*-optional",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="AioExhausted",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ stripPort $labels.instance }}: async I/O limit alert cleared'
       runbook_url: /runbooks/AioExhausted
       summary: '{{ stripPort $labels.instance }}: {{ $value }} % of async I/O requests are in use, dqlite may not start. Raise fs.aio-max-nr'
@@ -372,7 +370,7 @@ groups:
   rules:
 
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap"}[1d]) >= 0
     labels:
       alert_group: gjallarhorn-datastore
 
@@ -416,11 +414,11 @@ groups:
         max by (cluster, peer) (quorum_peer_up) == 1
         # What keeps it firing.
         or on (job, instance, cluster, peer) (quorum_peer_up == 0)
-        and on (job, instance, cluster, peer) gjallarhorn:held{alertname="PartialPartition",alert_group!~".*-optional"} >= 600,
+        and on (job, instance, cluster, peer) gjallarhorn:held{alertname="PartialPartition"} >= 600,
         "alert_id", "/", "job", "instance", "cluster", "peer"
       )
       # The data that shows health.
-      or gjallarhorn:current{alertname="PartialPartition",alert_group!~".*-optional"}
+      or gjallarhorn:current{alertname="PartialPartition"}
       and on (job, instance, cluster, peer) (quorum_peer_up)
     labels:
       alert_group: gjallarhorn-datastore
@@ -436,7 +434,7 @@ groups:
         "alert_id", "/", "cluster", "node"
       )
       # The data that shows health.
-      or gjallarhorn:current{alertname="RoleTableDiffers",alert_group!~".*-optional"}
+      or gjallarhorn:current{alertname="RoleTableDiffers"}
       and on (cluster, node) (quorum_peer_table_differs)
     labels:
       alert_group: gjallarhorn-datastore
@@ -454,7 +452,7 @@ groups:
         "alert_id", "/", "cluster", "node"
       )
       # The data that shows health.
-      or gjallarhorn:current{alertname="RemovedNodeRunning",alert_group!~".*-optional"}
+      or gjallarhorn:current{alertname="RemovedNodeRunning"}
       and on (cluster) quorum_peer_member
       and on (cluster) quorum_peer_up
     labels:
@@ -473,7 +471,7 @@ groups:
         "alert_id", "/", "cluster"
       )
       # The data that shows health.
-      or gjallarhorn:current{alertname="DomainNotTolerated",alert_group!~".*-optional"}
+      or gjallarhorn:current{alertname="DomainNotTolerated"}
       and on (cluster) (quorum_domain_loss_tolerable and on (cluster) quorum_failure_domains)
     labels:
       alert_group: gjallarhorn-datastore
@@ -493,7 +491,7 @@ groups:
         "alert_id", "/", "cluster"
       )
       # The data that shows health.
-      or gjallarhorn:current{alertname="CertMismatch",alert_group!~".*-optional"}
+      or gjallarhorn:current{alertname="CertMismatch"}
       and on (cluster) (
         quorum_certificate_info
         unless on (cluster) (last_over_time(quorum_certificate_info[1d]) and on (job, instance) up unless on (instance) quorum_certificate_info)
@@ -512,7 +510,7 @@ groups:
         "alert_id", "/", "job", "instance", "check"
       )
       # The data that shows health.
-      or gjallarhorn:current{alertname="IdentityBroken",alert_group!~".*-optional"}
+      or gjallarhorn:current{alertname="IdentityBroken"}
       and on (job, instance, check) (quorum_identity_ok)
     labels:
       alert_group: gjallarhorn-datastore
@@ -528,7 +526,7 @@ groups:
         "alert_id", "/", "job", "instance"
       )
       # The data that shows health.
-      or gjallarhorn:current{alertname="DqliteCpuHigh",alert_group!~".*-optional"}
+      or gjallarhorn:current{alertname="DqliteCpuHigh"}
       and on (job, instance) (100 * irate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m]) < 90)
     labels:
       alert_group: gjallarhorn-datastore
@@ -613,8 +611,6 @@ groups:
       # A new fault. If a plain rule of an earlier release had it, or its old group, that time counts.
       or on (alertname, severity, alert_id) (
         0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap",alert_state="fault"}[1ms])))
-        + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1h]))
-        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap",alert_state="fault"}[1ms])))
         + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
         or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datastore",alertname!~"AioExhausted|LeaderFlapping|SplitView|StoreCorrupt|StoreGap",alert_state="fault"}[1ms])))
       ) unless ignoring (alert_id) gjallarhorn:alert:open
@@ -685,7 +681,7 @@ groups:
 
   # PartialPartition, from rules/source/essential/datastore.yaml
   - alert: PartialPartition
-    expr: gjallarhorn:alert:value{alertname="PartialPartition",alert_group!~".*-optional"} and gjallarhorn:alert:lasted >= 600
+    expr: gjallarhorn:alert:value{alertname="PartialPartition"} and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
@@ -696,14 +692,14 @@ groups:
         On {{ stripPort $labels.instance }}: `nc -vz {{ $node }} {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}2379{{ else }}19001{{ end }}` and `ip route get {{ $node }}`.
       condition: quorum_peer_up == 0 and on (cluster, peer) max by (cluster, peer) (quorum_peer_up) == 1
       description: The connection between two members is blocked. The cluster may stop when the leader changes.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PartialPartition",alert_group!~".*-optional",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PartialPartition",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ $labels.cluster }}: {{ stripPort $labels.instance }} to {{ $labels.node }}, connection alert cleared'
       runbook_url: /runbooks/PartialPartition
       summary: '{{ $labels.cluster }}: {{ stripPort $labels.instance }} cannot reach {{ $labels.node }}, other nodes can. Check firewall and route'
 
   # RoleTableDiffers, from rules/source/essential/datastore.yaml
   - alert: RoleTableDiffers
-    expr: gjallarhorn:alert:value{alertname="RoleTableDiffers",alert_group!~".*-optional"} and gjallarhorn:alert:lasted >= 600
+    expr: gjallarhorn:alert:value{alertname="RoleTableDiffers"} and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
@@ -712,14 +708,14 @@ groups:
       action: 'On {{ $labels.node }}: {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}read etcd''s log{{ else }}`sudo journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`{{ end }}.'
       condition: max by (cluster, node) (quorum_peer_table_differs) == 1
       description: A voter or standby should have the leader's member list within seconds.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RoleTableDiffers",alert_group!~".*-optional",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RoleTableDiffers",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ $labels.cluster }}: {{ $labels.node }}, member list alert cleared'
       runbook_url: /runbooks/RoleTableDiffers
       summary: '{{ $labels.cluster }}: {{ $labels.node }} has a different member list than the leader, it may be behind. Check its log'
 
   # RemovedNodeRunning, from rules/source/essential/datastore.yaml
   - alert: RemovedNodeRunning
-    expr: gjallarhorn:alert:value{alertname="RemovedNodeRunning",alert_group!~".*-optional"} and gjallarhorn:alert:lasted >= 600
+    expr: gjallarhorn:alert:value{alertname="RemovedNodeRunning"} and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
@@ -728,14 +724,14 @@ groups:
       action: 'On {{ $labels.node }}: {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}stop etcd{{ else }}let it leave the cluster as the runbook says{{ end }}.'
       condition: max by (cluster, node) (quorum_peer_member) == 0 and on (cluster, node) max by (cluster, node) (quorum_peer_up) == 1
       description: The node is running, but the leader does not list it as a member.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RemovedNodeRunning",alert_group!~".*-optional",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RemovedNodeRunning",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ $labels.cluster }}: {{ $labels.node }}, removed node alert cleared'
       runbook_url: /runbooks/RemovedNodeRunning
       summary: '{{ $labels.cluster }}: {{ $labels.node }} was removed but is still running, its pods are not managed. Let it leave'
 
   # DomainNotTolerated, from rules/source/essential/datastore.yaml
   - alert: DomainNotTolerated
-    expr: gjallarhorn:alert:value{alertname="DomainNotTolerated",alert_group!~".*-optional"} and gjallarhorn:alert:lasted >= 900
+    expr: gjallarhorn:alert:value{alertname="DomainNotTolerated"} and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
@@ -744,14 +740,14 @@ groups:
       action: 'See which node is in which domain: `gjallarhorn-exporter explain quorum`. Three domains with one voter each survive the loss of one.'
       condition: max by (cluster) (quorum_domain_loss_tolerable) == 0 and on (cluster) max by (cluster) (quorum_failure_domains) > 1
       description: Even with all nodes up, the cluster loses its quorum when the domain with the most voters fails.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DomainNotTolerated",alert_group!~".*-optional",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DomainNotTolerated",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ $labels.cluster }}: failure domain alert cleared'
       runbook_url: /runbooks/DomainNotTolerated
       summary: '{{ $labels.cluster }}: losing one failure domain stops the cluster, it has too many voters. Spread them'
 
   # CertMismatch, from rules/source/essential/datastore.yaml
   - alert: CertMismatch
-    expr: gjallarhorn:alert:value{alertname="CertMismatch",alert_group!~".*-optional"} and gjallarhorn:alert:lasted >= 600
+    expr: gjallarhorn:alert:value{alertname="CertMismatch"} and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
@@ -760,14 +756,14 @@ groups:
       action: 'Compare them: {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}`sha256sum` of etcd''s authority{{ else }}`sha256sum /var/snap/microk8s/current/var/kubernetes/backend/cluster.crt`{{ end }} on each node.'
       condition: count by (cluster) (count by (cluster, fingerprint) (quorum_certificate_info unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"} unless on (cluster) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault",instance=""})) > 1
       description: All nodes of a cluster need the same {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}authority{{ else }}certificate and key{{ end }}.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="CertMismatch",alert_group!~".*-optional",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="CertMismatch",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ $labels.cluster }}: different certificates alert cleared'
       runbook_url: /runbooks/CertMismatch
       summary: '{{ $labels.cluster }}: nodes have {{ $value }} different cluster certificates and reject each other. Copy one to all'
 
   # IdentityBroken, from rules/source/essential/datastore.yaml
   - alert: IdentityBroken
-    expr: gjallarhorn:alert:value{alertname="IdentityBroken",alert_group!~".*-optional"} and gjallarhorn:alert:lasted >= 600
+    expr: gjallarhorn:alert:value{alertname="IdentityBroken"} and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
@@ -776,7 +772,7 @@ groups:
       action: Compare `info.yaml` in `/var/snap/microk8s/current/var/kubernetes/backend` with `ip addr`. Give the node its old address back.
       condition: quorum_identity_ok == 0
       description: The cluster files on this node do not match its address or its membership.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="IdentityBroken",alert_group!~".*-optional",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="IdentityBroken",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ stripPort $labels.instance }}: node identity alert cleared'
       runbook_url: /runbooks/IdentityBroken
       summary: |-
@@ -787,7 +783,7 @@ groups:
 
   # DqliteCpuHigh, from rules/source/essential/datastore.yaml
   - alert: DqliteCpuHigh
-    expr: gjallarhorn:alert:value{alertname="DqliteCpuHigh",alert_group!~".*-optional"} and gjallarhorn:alert:lasted >= 900
+    expr: gjallarhorn:alert:value{alertname="DqliteCpuHigh"} and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
@@ -796,7 +792,7 @@ groups:
       action: 'On {{ stripPort $labels.instance }}: `iostat -x 5 3` and `free -m`. Then check the cluster: `gjallarhorn-exporter explain quorum`.'
       condition: floor(100 * rate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m])) >= 90
       description: The datastore is permanently busy. Its voters answer late, which leads to leader elections.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DqliteCpuHigh",alert_group!~".*-optional",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DqliteCpuHigh",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ stripPort $labels.instance }}: dqlite CPU alert cleared'
       runbook_url: /runbooks/DqliteCpuHigh
       summary: '{{ stripPort $labels.instance }}: dqlite uses {{ $value }} % of a CPU core, the Kubernetes API is slow. Check disk and swap'

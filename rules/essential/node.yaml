@@ -10,7 +10,7 @@ groups:
   rules:
 
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-node"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-node"}[1d]) >= 0
     labels:
       alert_group: gjallarhorn-node
 
@@ -115,7 +115,7 @@ groups:
         "alert_id", "/", "job", "instance"
       )
       # The data that shows health.
-      or gjallarhorn:current{alertname="NodeSwapWillReturn",alert_group!~".*-optional"}
+      or gjallarhorn:current{alertname="NodeSwapWillReturn"}
       and on (job, instance) (node_conformity_ok{check="swap_stays_off"})
     labels:
       alert_group: gjallarhorn-node
@@ -131,7 +131,7 @@ groups:
         "alert_id", "/", "machine_id_hash"
       )
       # The data that shows health.
-      or gjallarhorn:current{alertname="NodeMachineIdDuplicate",alert_group!~".*-optional"}
+      or gjallarhorn:current{alertname="NodeMachineIdDuplicate"}
       and on () node_conformity_info{machine_id_hash!=""}
       # A host that is switched off still has its id.
       unless on (machine_id_hash) (last_over_time(node_conformity_info{machine_id_hash!=""}[1d]) and on (job, instance) up unless on (instance) node_conformity_info{machine_id_hash!=""})
@@ -212,8 +212,6 @@ groups:
       # A new fault. If a plain rule of an earlier release had it, or its old group, that time counts.
       or on (alertname, severity, alert_id) (
         0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-node",alert_state="fault"}[1ms])))
-        + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1h]))
-        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-node",alert_state="fault"}[1ms])))
         + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
         or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-node",alert_state="fault"}[1ms])))
       ) unless ignoring (alert_id) gjallarhorn:alert:open
@@ -347,7 +345,7 @@ groups:
 
   # NodeSwapWillReturn, from rules/source/essential/node.yaml
   - alert: NodeSwapWillReturn
-    expr: gjallarhorn:alert:value{alertname="NodeSwapWillReturn",alert_group!~".*-optional"} and gjallarhorn:alert:lasted >= 3600
+    expr: gjallarhorn:alert:value{alertname="NodeSwapWillReturn"} and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
@@ -356,7 +354,7 @@ groups:
       action: 'See what turns it on: `gjallarhorn-exporter explain node`. Then disable that, as the runbook says.'
       condition: node_conformity_ok{check="swap_stays_off"} == 0
       description: Swap is off now, but something on this host turns it on at boot.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeSwapWillReturn",alert_group!~".*-optional",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeSwapWillReturn",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ stripPort $labels.instance }}: swap after reboot alert cleared'
       runbook_url: /runbooks/NodeSwapWillReturn
       summary: |-
@@ -366,7 +364,7 @@ groups:
 
   # NodeMachineIdDuplicate, from rules/source/essential/node.yaml
   - alert: NodeMachineIdDuplicate
-    expr: gjallarhorn:alert:value{alertname="NodeMachineIdDuplicate",alert_group!~".*-optional"} and gjallarhorn:alert:lasted >= 900
+    expr: gjallarhorn:alert:value{alertname="NodeMachineIdDuplicate"} and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
@@ -375,7 +373,7 @@ groups:
       action: Give all but one a new machine-id, one host at a time. The runbook has the steps.
       condition: count by (machine_id_hash) (group by (instance, machine_id_hash) (node_conformity_info{machine_id_hash!=""})) > 1
       description: An SD card was copied together with its machine-id. DHCP, journald and some cluster software take such hosts for one.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeMachineIdDuplicate",alert_group!~".*-optional",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeMachineIdDuplicate",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: 'machine-id: {{ $labels.machine_id_hash }}, duplicate alert cleared'
       runbook_url: /runbooks/NodeMachineIdDuplicate
       subjects: '{{ range $at, $one := query (printf `group by (instance) (node_conformity_info{machine_id_hash=%q})` $labels.machine_id_hash) | sortByLabel "instance" }}{{ if $at }} {{ end }}{{ stripPort .Labels.instance }}{{ end }}'

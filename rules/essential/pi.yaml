@@ -9,7 +9,7 @@ groups:
   rules:
 
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage"}[1d]) >= 0
     labels:
       alert_group: gjallarhorn-pi
       alert_urgent: ''
@@ -145,8 +145,6 @@ groups:
       # A new fault. If a plain rule of an earlier release had it, or its old group, that time counts.
       or on (alertname, severity, alert_id) (
         0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage",alert_state="fault"}[1ms])))
-        + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1h]))
-        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage",alert_state="fault"}[1ms])))
         + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
         or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage",alert_state="fault"}[1ms])))
       ) unless ignoring (alert_id) gjallarhorn:alert:open
@@ -242,7 +240,7 @@ groups:
   rules:
 
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage"}[1d]) >= 0
     labels:
       alert_group: gjallarhorn-pi
 
@@ -375,11 +373,11 @@ groups:
         rpi_fan_stalled == 1 unless on (job, instance) max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) < 70
         # What keeps it firing.
         or on (job, instance, fan) (rpi_fan_stalled == 1)
-        and on (job, instance, fan) gjallarhorn:held{alertname="PiFanStalled",alert_group!~".*-optional"} >= 300,
+        and on (job, instance, fan) gjallarhorn:held{alertname="PiFanStalled"} >= 300,
         "alert_id", "/", "job", "instance", "fan"
       )
       # The data that shows health.
-      or gjallarhorn:current{alertname="PiFanStalled",alert_group!~".*-optional"}
+      or gjallarhorn:current{alertname="PiFanStalled"}
       and on (job, instance, fan) (rpi_fan_stalled)
     labels:
       alert_group: gjallarhorn-pi
@@ -393,12 +391,12 @@ groups:
         # The fault.
         rpi_fan_expected == 0 and max_over_time(rpi_fan_expected[1d]) == 1
         # What keeps it firing.
-        or on (job, instance) (rpi_fan_expected == 0 and on (job, instance) gjallarhorn:held{alertname="PiFanGone",alert_group!~".*-optional"} < 23 * 3600)
-        and on (job, instance) gjallarhorn:held{alertname="PiFanGone",alert_group!~".*-optional"} >= 900,
+        or on (job, instance) (rpi_fan_expected == 0 and on (job, instance) gjallarhorn:held{alertname="PiFanGone"} < 23 * 3600)
+        and on (job, instance) gjallarhorn:held{alertname="PiFanGone"} >= 900,
         "alert_id", "/", "job", "instance"
       )
       # The data that shows health.
-      or gjallarhorn:current{alertname="PiFanGone",alert_group!~".*-optional"}
+      or gjallarhorn:current{alertname="PiFanGone"}
       and on (job, instance) (rpi_fan_expected == 1)
     labels:
       alert_group: gjallarhorn-pi
@@ -414,7 +412,7 @@ groups:
         "alert_id", "/", "job", "instance"
       )
       # The data that shows health.
-      or gjallarhorn:current{alertname="PiRtcCellLow",alert_group!~".*-optional"}
+      or gjallarhorn:current{alertname="PiRtcCellLow"}
       and on (job, instance) (rpi_rtc_battery_volts > 0.5)
     labels:
       alert_group: gjallarhorn-pi
@@ -496,8 +494,6 @@ groups:
       # A new fault. If a plain rule of an earlier release had it, or its old group, that time counts.
       or on (alertname, severity, alert_id) (
         0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage",alert_state="fault"}[1ms])))
-        + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1h]))
-        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage",alert_state="fault"}[1ms])))
         + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
         or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage",alert_state="fault"}[1ms])))
       ) unless ignoring (alert_id) gjallarhorn:alert:open
@@ -633,7 +629,7 @@ groups:
 
   # PiFanStalled, from rules/source/essential/pi.yaml
   - alert: PiFanStalled
-    expr: gjallarhorn:alert:value{alertname="PiFanStalled",alert_group!~".*-optional"} and gjallarhorn:alert:lasted >= 300
+    expr: gjallarhorn:alert:value{alertname="PiFanStalled"} and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -642,14 +638,14 @@ groups:
       action: Look at the fan. If it does not spin, check its plug and whether something blocks it.
       condition: rpi_fan_stalled == 1
       description: The fan is switched on but does not turn, so the CPU may overheat.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiFanStalled",alert_group!~".*-optional",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiFanStalled",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ stripPort $labels.instance }}: fan {{ $labels.fan }}, not spinning alert cleared'
       runbook_url: /runbooks/PiFanStalled
       summary: '{{ stripPort $labels.instance }}: fan {{ $labels.fan }} is not spinning. Check its plug'
 
   # PiFanGone, from rules/source/essential/pi.yaml
   - alert: PiFanGone
-    expr: gjallarhorn:alert:value{alertname="PiFanGone",alert_group!~".*-optional"} and gjallarhorn:alert:lasted >= 900
+    expr: gjallarhorn:alert:value{alertname="PiFanGone"} and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
@@ -658,14 +654,14 @@ groups:
       action: 'Push the plug in until it clicks, then reboot as the runbook says: the fan is only detected at boot.'
       condition: rpi_fan_expected == 0 and max_over_time(rpi_fan_expected[1d]) == 1
       description: This board had a fan within the last day and has now booted without it.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiFanGone",alert_group!~".*-optional",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiFanGone",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ stripPort $labels.instance }}: missing fan alert cleared'
       runbook_url: /runbooks/PiFanGone
       summary: '{{ stripPort $labels.instance }}: fan was not detected at boot, nothing cools this board. Check its plug, then reboot'
 
   # PiRtcCellLow, from rules/source/essential/pi.yaml
   - alert: PiRtcCellLow
-    expr: gjallarhorn:alert:value{alertname="PiRtcCellLow",alert_group!~".*-optional"} and gjallarhorn:alert:lasted >= 3600
+    expr: gjallarhorn:alert:value{alertname="PiRtcCellLow"} and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
@@ -674,7 +670,7 @@ groups:
       action: Replace the battery (ML-2020 if it gets charged). Never charge a battery that is not rechargeable.
       condition: rpi_rtc_battery_volts > 0.5 and rpi_rtc_battery_volts < 2.4
       description: The battery that keeps the clock running while the board is off is almost empty.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiRtcCellLow",alert_group!~".*-optional",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiRtcCellLow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ stripPort $labels.instance }}: clock battery alert cleared'
       runbook_url: /runbooks/PiRtcCellLow
       summary: '{{ stripPort $labels.instance }}: clock battery at {{ printf "%.1f" $value }} V, the time is lost without power. Replace it'

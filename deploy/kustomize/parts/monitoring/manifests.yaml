@@ -109,8 +109,7 @@ spec:
       interval: 1m
       name: gjallarhorn-backup
       rules:
-      - expr: |
-          last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
+      - expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1d])>=0
         labels: {}
         record: gjallarhorn:alert:open
       - expr: |
@@ -127,42 +126,42 @@ spec:
         labels: {}
         record: gjallarhorn:last
       - expr: |
-          label_join(time()-backup_running_since_timestamp_seconds and backup_run_deadline_timestamp_seconds<time(),"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupTakesTooLong",alert_group!~".*-optional"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds unless on(job,instance,target)label_replace(gjallarhorn_source_up{role="backup"}==0,"target","$1","item","(.*)")unless on(job,instance)(gjallarhorn_series_dropped{role="backup"}>0 or backup_left_out_targets>0 or backup_left_out_items)unless on(job,instance,target,item)(backup_running_since_timestamp_seconds unless backup_run_deadline_timestamp_seconds))
+          label_join(time()-backup_running_since_timestamp_seconds and backup_run_deadline_timestamp_seconds<time(),"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupTakesTooLong"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds unless on(job,instance,target)label_replace(gjallarhorn_source_up{role="backup"}==0,"target","$1","item","(.*)")unless on(job,instance)(gjallarhorn_series_dropped{role="backup"}>0 or backup_left_out_targets>0 or backup_left_out_items)unless on(job,instance,target,item)(backup_running_since_timestamp_seconds unless backup_run_deadline_timestamp_seconds))
         labels:
           alert_group: gjallarhorn-backup-upkeep
           alertname: BackupTakesTooLong
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(backup_in_future_timestamp_seconds-time()>0,"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupInFuture",alert_group!~".*-optional"}and on(job,instance,target,item)(backup_in_future_timestamp_seconds or backup_last_success_timestamp_seconds unless on(job,instance,target)label_replace(gjallarhorn_source_up{role="backup"}==0,"target","$1","item","(.*)")unless on(job,instance)(gjallarhorn_series_dropped{role="backup"}>0 or backup_left_out_targets>0 or backup_left_out_items))
+          label_join(backup_in_future_timestamp_seconds-time()>0,"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupInFuture"}and on(job,instance,target,item)(backup_in_future_timestamp_seconds or backup_last_success_timestamp_seconds unless on(job,instance,target)label_replace(gjallarhorn_source_up{role="backup"}==0,"target","$1","item","(.*)")unless on(job,instance)(gjallarhorn_series_dropped{role="backup"}>0 or backup_left_out_targets>0 or backup_left_out_items))
         labels:
           alert_group: gjallarhorn-backup-upkeep
           alertname: BackupInFuture
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(backup_stale_locks>0,"alert_id","/","job","instance","target")or gjallarhorn:current{alertname="BackupStaleLock",alert_group!~".*-optional"}and on(job,instance,target)(backup_stale_locks)
+          label_join(backup_stale_locks>0,"alert_id","/","job","instance","target")or gjallarhorn:current{alertname="BackupStaleLock"}and on(job,instance,target)(backup_stale_locks)
         labels:
           alert_group: gjallarhorn-backup-upkeep
           alertname: BackupStaleLock
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(backup_free_bytes<on(job,instance,target)group_left()0.5*max by(job,instance,target)(last_over_time(backup_free_bytes[1h]offset 7d))or on(job,instance,target)(backup_free_bytes<on(job,instance,target)group_left()0.5*max by(job,instance,target)(last_over_time(backup_free_bytes[1h]offset 7d)or on(job,instance,target)0*backup_free_bytes+on(job,target)group_left()max by(job,target)(last_over_time(backup_free_bytes[1h]offset 7d)unless on(job,instance)up)))and on(job,instance,target)gjallarhorn:held{alertname="BackupSpaceLow",alert_group!~".*-optional"}>=21600,"alert_id","/","job","instance","target")or gjallarhorn:current{alertname="BackupSpaceLow",alert_group!~".*-optional"}and on(job,instance,target)(backup_free_bytes and on(job,instance,target)max by(job,instance,target)(last_over_time(backup_free_bytes[1h]offset 7d)or on(job,instance,target)0*backup_free_bytes+on(job,target)group_left()max by(job,target)(last_over_time(backup_free_bytes[1h]offset 7d)unless on(job,instance)up)))
+          label_join(backup_free_bytes<on(job,instance,target)group_left()0.5*max by(job,instance,target)(last_over_time(backup_free_bytes[1h]offset 7d))or on(job,instance,target)(backup_free_bytes<on(job,instance,target)group_left()0.5*max by(job,instance,target)(last_over_time(backup_free_bytes[1h]offset 7d)or on(job,instance,target)0*backup_free_bytes+on(job,target)group_left()max by(job,target)(last_over_time(backup_free_bytes[1h]offset 7d)unless on(job,instance)up)))and on(job,instance,target)gjallarhorn:held{alertname="BackupSpaceLow"}>=21600,"alert_id","/","job","instance","target")or gjallarhorn:current{alertname="BackupSpaceLow"}and on(job,instance,target)(backup_free_bytes and on(job,instance,target)max by(job,instance,target)(last_over_time(backup_free_bytes[1h]offset 7d)or on(job,instance,target)0*backup_free_bytes+on(job,target)group_left()max by(job,target)(last_over_time(backup_free_bytes[1h]offset 7d)unless on(job,instance)up)))
         labels:
           alert_group: gjallarhorn-backup-upkeep
           alertname: BackupSpaceLow
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(floor((time()-backup_verified_timestamp_seconds)/86400)>=35,"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupVerifyOverdue",alert_group!~".*-optional"}and on(job,instance,target,item)(backup_verified_timestamp_seconds)
+          label_join(floor((time()-backup_verified_timestamp_seconds)/86400)>=35,"alert_id","/","job","instance","target","item")or gjallarhorn:current{alertname="BackupVerifyOverdue"}and on(job,instance,target,item)(backup_verified_timestamp_seconds)
         labels:
           alert_group: gjallarhorn-backup-upkeep
           alertname: BackupVerifyOverdue
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(count by(kind,location)(group by(instance,kind,location)(backup_target_info{kind=~"velero|cronjobs|volumesnapshots"}))>1,"alert_id","/","kind","location")or gjallarhorn:current{alertname="BackupWatchedTwice",alert_group!~".*-optional"}and on(kind,location)backup_target_info unless on(kind,location)(last_over_time(backup_target_info{kind=~"velero|cronjobs|volumesnapshots"}[1d])and on(job,instance)up unless on(job,instance)gjallarhorn_build_info)
+          label_join(count by(kind,location)(group by(instance,kind,location)(backup_target_info{kind=~"velero|cronjobs|volumesnapshots"}))>1,"alert_id","/","kind","location")or gjallarhorn:current{alertname="BackupWatchedTwice"}and on(kind,location)backup_target_info unless on(kind,location)(last_over_time(backup_target_info{kind=~"velero|cronjobs|volumesnapshots"}[1d])and on(job,instance)up unless on(job,instance)gjallarhorn_build_info)
         labels:
           alert_group: gjallarhorn-backup-upkeep
           alertname: BackupWatchedTwice
@@ -495,7 +494,7 @@ spec:
         labels: {}
         record: gjallarhorn:labels
       - expr: |
-          (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1h]))or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id)0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms])))
+          (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id)0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup-upkeep|backup|backup-coverage|datasets|zfs-io|zfs)",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms])))
         labels: {}
         record: gjallarhorn:alert:lasted
       - expr: |
@@ -545,7 +544,7 @@ spec:
           condition: time() - backup_running_since_timestamp_seconds and backup_run_deadline_timestamp_seconds
             < time()
           description: The next backup cannot start, or runs beside this one.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupTakesTooLong",alert_group!~".*-optional",alert_id=%q})`
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupTakesTooLong",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$"
@@ -555,7 +554,7 @@ spec:
             {{define "span"}}{{$unit:="days"}}{{$seconds:=86400}}{{if
             lt . 7200.0}}{{$unit = "min"}}{{$seconds = 60}}{{else if lt . 259200.0}}{{$unit = "h"}}{{$seconds = 3600}}{{end}}{{range query (printf "floor(vector(%f) / %d)" . $seconds)}}{{.Value}} {{$unit}}{{end}}{{end}}{{$labels.target}}: backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} running for {{template "span" $value}}{{range query (printf `backup_usual_duration_seconds{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item)}}, usually {{template "span" .Value}}{{end}}. Is it stuck?
         expr: |
-          gjallarhorn:alert:value{alertname="BackupTakesTooLong",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=300
+          gjallarhorn:alert:value{alertname="BackupTakesTooLong"}and gjallarhorn:alert:lasted>=300
         labels:
           alert_group: ""
           alert_id: ""
@@ -568,7 +567,7 @@ spec:
           condition: backup_in_future_timestamp_seconds - time() > 0
           description: It does not count before its time has come, so the backup may be
             reported as overdue.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupInFuture",alert_group!~".*-optional",alert_id=%q})`
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupInFuture",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$"
@@ -578,7 +577,7 @@ spec:
             {{define "span"}}{{$unit:="days"}}{{$seconds:=86400}}{{if
             lt . 7200.0}}{{$unit = "min"}}{{$seconds = 60}}{{else if lt . 259200.0}}{{$unit = "h"}}{{$seconds = 3600}}{{end}}{{range query (printf "floor(vector(%f) / %d)" . $seconds)}}{{.Value}} {{$unit}}{{end}}{{end}}{{$labels.target}}: last backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} is dated {{template "span" $value}} ahead. Check the clocks
         expr: |
-          gjallarhorn:alert:value{alertname="BackupInFuture",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=300
+          gjallarhorn:alert:value{alertname="BackupInFuture"}and gjallarhorn:alert:lasted>=300
         labels:
           alert_group: ""
           alert_id: ""
@@ -590,7 +589,7 @@ spec:
             query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="zfs"}[1h])` $labels.instance $labels.target)}}Start the replication again. If it refuses to resume, the runbook has the steps.{{else}}Check that no job still runs, then remove the stale locks. The runbook has the command.{{end}}
           condition: backup_stale_locks > 0
           description: A run was interrupted and did not clean up.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupStaleLock",alert_group!~".*-optional",alert_id=%q})`
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupStaleLock",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: '{{$labels.target}}: stale lock alert cleared'
@@ -599,7 +598,7 @@ spec:
             {{$labels.target}}: {{if
             query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="zfs"}[1h])` $labels.instance $labels.target)}}{{$value}} interrupted zfs receive, the next replication may fail. Resume or abort it{{else}}{{$value}} stale {{if eq $value 1.0}}lock stops{{else}}locks stop{{end}} the next backup or its clean-up. Unlock the repository{{end}}
         expr: |
-          gjallarhorn:alert:value{alertname="BackupStaleLock",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=3600
+          gjallarhorn:alert:value{alertname="BackupStaleLock"}and gjallarhorn:alert:lasted>=3600
         labels:
           alert_group: ""
           alert_id: ""
@@ -612,7 +611,7 @@ spec:
             max by (job, instance, target) (last_over_time(backup_free_bytes[1h] offset
             7d))
           description: The backups stop when the disk is full.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupSpaceLow",alert_group!~".*-optional",alert_id=%q})`
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupSpaceLow",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: '{{$labels.target}}: low backup space alert cleared'
@@ -620,7 +619,7 @@ spec:
           summary: '{{$labels.target}}: {{humanize1024 $value}}B left for backups, full
             within a week at this rate. Make room'
         expr: |
-          gjallarhorn:alert:value{alertname="BackupSpaceLow",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=21600
+          gjallarhorn:alert:value{alertname="BackupSpaceLow"}and gjallarhorn:alert:lasted>=21600
         labels:
           alert_group: ""
           alert_id: ""
@@ -628,17 +627,19 @@ spec:
       - alert: BackupVerifyOverdue
         annotations:
           action: 'Start the verification by hand: `sudo gjallarhorn-exporter run --target
-            {{$labels.target}} --event verify -- COMMAND`. Then see why its timer did not.'
+            {{$labels.target | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll
+            "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*" "''$0''"}} --event verify --
+            COMMAND`. Then see why its timer did not.'
           condition: floor((time() - backup_verified_timestamp_seconds) / 86400) >= 35
           description: Damaged backups look good until somebody reads them.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupVerifyOverdue",alert_group!~".*-optional",alert_id=%q})`
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupVerifyOverdue",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: '{{$labels.target}}: overdue verification alert cleared'
           runbook_url: /runbooks/BackupVerifyOverdue
           summary: '{{$labels.target}}: backups were last verified {{$value}} days ago.
             Verify them again'
-        expr: gjallarhorn:alert:value{alertname="BackupVerifyOverdue",alert_group!~".*-optional"}
+        expr: gjallarhorn:alert:value{alertname="BackupVerifyOverdue"}
         labels:
           alert_group: ""
           alert_id: ""
@@ -651,7 +652,7 @@ spec:
           condition: count by (kind, location) (group by (instance, kind, location) (backup_target_info{kind=~"velero|cronjobs|volumesnapshots"}))
             > 1
           description: Each of these exporters watches the backups of the whole cluster.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupWatchedTwice",alert_group!~".*-optional",alert_id=%q})`
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupWatchedTwice",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: '{{$labels.kind}}: watched twice alert cleared'
@@ -659,7 +660,7 @@ spec:
           summary: '{{$labels.kind}}: {{$value}} exporters report the same backups, so each
             alert is sent {{$value}} times. Keep one'
         expr: |
-          gjallarhorn:alert:value{alertname="BackupWatchedTwice",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=3600
+          gjallarhorn:alert:value{alertname="BackupWatchedTwice"}and gjallarhorn:alert:lasted>=3600
         labels:
           alert_group: ""
           alert_id: ""
@@ -672,7 +673,7 @@ spec:
           condition: backup_deadline_timestamp_seconds < time()
           description: |-
             {{$too_small:=query (printf `backup_last_attempt_timestamp_seconds{instance=%q,target=%q,item=%q}>backup_last_success_timestamp_seconds and ignoring(result)backup_last_result{result=~"ok|warning"}==1` $labels.instance $labels.target $labels.item)}}{{$kind:=""}}{{range
-            query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind = .Labels.kind}}{{end}}If the data is lost now, everything since the last good backup is lost with it.{{if $too_small}} Newer backups were made, but hold almost nothing and do not count.{{else if and (eq $kind "restic") $labels.item}} If restic does run: a new host name in each run needs `group-by: paths`, and `--skip-if-unchanged` leaves no snapshot.{{end}}{{with query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item)|sortByLabel "part"}} Failed volumes:{{range .}} {{.Labels.part}}{{end}}{{end}}
+            query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind = .Labels.kind}}{{end}}If the data is lost now, everything since the last good backup is lost with it.{{if $too_small}} Newer backups were made, but hold almost nothing and do not count.{{else if and (eq $kind "restic") $labels.item}} If restic does run: a new host name in each run needs `group-by: paths`, and `--skip-if-unchanged` leaves no snapshot.{{end}}{{with query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item)|sortByLabel "part"}} Failed volumes:{{range .}} {{.Labels.part | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}{{end}}{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupOverdue",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -741,7 +742,7 @@ spec:
           condition: backup_last_result{result=~"partial|failed"} == 1
           description: |-
             {{$result:=$labels.result}}{{range
-            query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"}==1` $labels.instance $labels.target $labels.item)}}{{$result = .Labels.result}}{{end}}{{if eq $result "failed"}}Nothing can be restored from the newest backup.{{else}}Some files or volumes are missing in the newest backup.{{end}} Older ones are not affected.{{with query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item)|sortByLabel "part"}} Failed volumes:{{range .}} {{.Labels.part}}{{end}}{{end}}
+            query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"}==1` $labels.instance $labels.target $labels.item)}}{{$result = .Labels.result}}{{end}}{{if eq $result "failed"}}Nothing can be restored from the newest backup.{{else}}Some files or volumes are missing in the newest backup.{{end}} Older ones are not affected.{{with query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item)|sortByLabel "part"}} Failed volumes:{{range .}} {{.Labels.part | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}{{end}}{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupIncomplete",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -830,7 +831,7 @@ spec:
         annotations:
           action: |-
             See what is damaged on {{stripPort $labels.instance}}: `curl localhost:19134/explain/backup`.{{with
-            query (printf `backup_part_damaged{instance=%q,target=%q}` $labels.instance $labels.target)|sortByLabel "part"}} Confirm it with a restore before you change anything. Claims:{{range .}} {{.Labels.part}}{{end}}{{else}} Confirm it before you change anything: `restic check --read-data`.{{end}}
+            query (printf `backup_part_damaged{instance=%q,target=%q}` $labels.instance $labels.target)|sortByLabel "part"}} Confirm it with a restore before you change anything. Claims:{{range .}} {{.Labels.part | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}{{end}}{{else}} Confirm it before you change anything: `restic check --read-data`.{{end}}
           condition: backup_unreadable_snapshots > 0 or backup_damaged == 1
           description: Where some files are damaged, others may be. New backups can depend
             on them too.
@@ -1199,8 +1200,8 @@ spec:
       - alert: ZfsQuotaNearlyFull
         annotations:
           action: |-
-            See what takes up the space: `sudo zfs list -o space,quota,refquota -r {{reReplaceAll "^(.* .*)$" "'$1'" $labels.dataset}}`. {{if
-            $labels.persistentvolumeclaim}}Make the claim {{$labels.namespace}}/{{$labels.persistentvolumeclaim}} larger, in Git if it comes from there. The runbook has the steps.{{else}}Delete something, or raise the limit: `sudo zfs set {{range query (printf `topk(1,zfs_dataset_quota_used_ratio{instance=%q,dataset=%q})` $labels.instance $labels.dataset)}}{{.Labels.kind}}{{else}}quota{{end}}=SIZE {{reReplaceAll "^(.* .*)$" "'$1'" $labels.dataset}}`.{{end}}
+            See what takes up the space: `sudo zfs list -o space,quota,refquota -r {{$labels.dataset | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}`. {{if
+            $labels.persistentvolumeclaim}}Make the claim {{$labels.namespace}}/{{$labels.persistentvolumeclaim}} larger, in Git if it comes from there. The runbook has the steps.{{else}}Delete something, or raise the limit: `sudo zfs set {{range query (printf `topk(1,zfs_dataset_quota_used_ratio{instance=%q,dataset=%q})` $labels.instance $labels.dataset)}}{{.Labels.kind}}{{else}}quota{{end}}=SIZE {{$labels.dataset | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}`.{{end}}
           condition: 100 * zfs_dataset_quota_used_ratio >= 90
           description: |-
             When {{$labels.dataset}} reaches its quota, writes to it fail, however much space the pool has.{{range
@@ -1225,7 +1226,7 @@ spec:
         annotations:
           action: |-
             Load the key: `sudo zfs load-key {{with
-            query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="locked"}` $labels.instance $labels.pool)}}{{reReplaceAll "^(.* .*)$" "'$1'" (.|sortByLabel "dataset"|first).Labels.encryption_root}}{{else}}DATASET{{end}}`. Then mount the datasets as the runbook says: a mount hides what programs have written into the empty folder.
+            query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="locked"}` $labels.instance $labels.pool)}}{{(.|sortByLabel "dataset"|first).Labels.encryption_root | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}{{else}}DATASET{{end}}`. Then mount the datasets as the runbook says: a mount hides what programs have written into the empty folder.
           condition: max by (job, instance, pool) (zfs_pool_unusable_datasets{reason="locked"})
             > 0 and on (job, instance, pool) zfs_pool_expected
           description: Encrypted data on {{$labels.pool}} could be used before the last
@@ -1296,8 +1297,10 @@ spec:
           severity: warning
       - alert: ZfsPoolFillingUp
         annotations:
-          action: 'See what takes up the space: `sudo zfs list -o space -r {{reReplaceAll
-            "^(.* .*)$" "''$1''" $labels.pool}}`. Stop what writes too much, or order disks.'
+          action: 'See what takes up the space: `sudo zfs list -o space -r {{$labels.pool
+            | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "''"
+            "''\\''''"|reReplaceAll ".*[^\\w@:./-].*" "''$0''"}}`. Stop what writes too
+            much, or order disks.'
           condition: predict_linear(zfs_pool_available_bytes[4d], 14 * 86400) <= 0
           description: |-
             {{$labels.pool}} has been growing for days, and every write fails when it is full.{{range
@@ -1368,7 +1371,9 @@ spec:
       - alert: ZfsResilverStalled
         annotations:
           action: 'Look for a disk that is slow or resets: `sudo dmesg -T | tail -50`, `sudo
-            zpool iostat -v {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}} 5`.'
+            zpool iostat -v {{$labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$"
+            "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*" "''$0''"}}
+            5`.'
           condition: changes(zfs_scan_issued_bytes{function="resilver"}[15m]) == 0
           description: Until the resilver has finished, {{$labels.pool}} can lose fewer
             disks than it was built for.
@@ -1390,7 +1395,7 @@ spec:
         annotations:
           action: |-
             {{if
-            query (printf `zfs_up{instance=%q}==1 unless on(instance)zfs_pool_state{pool=%q}` $labels.instance $labels.pool)}}Import the pool without mounting it, as the runbook says. Run `sudo zpool scrub -w {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`, and wait 20 seconds before you export it.{{else}}Start one: `sudo zpool scrub {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`. Then find out why none ran: `systemctl list-timers 'zfs-scrub*'` and `cat /etc/cron.d/zfsutils-linux`.{{end}}
+            query (printf `zfs_up{instance=%q}==1 unless on(instance)zfs_pool_state{pool=%q}` $labels.instance $labels.pool)}}Import the pool without mounting it, as the runbook says. Run `sudo zpool scrub -w {{$labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}`, and wait 20 seconds before you export it.{{else}}Start one: `sudo zpool scrub {{$labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}`. Then find out why none ran: `systemctl list-timers 'zfs-scrub*'` and `cat /etc/cron.d/zfsutils-linux`.{{end}}
           condition: time() - zfs_pool_last_scrub_completed_timestamp_seconds >= 35 * 86400
           description: A scrub reads all data and repairs silent corruption while there
             is still a good copy.
@@ -1401,7 +1406,9 @@ spec:
             cleared'
           runbook_url: /runbooks/ZfsScrubOverdue
           summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} not scrubbed for
-            {{$value}} days. Run sudo zpool scrub {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}}'
+            {{$value}} days. Run sudo zpool scrub {{$labels.pool | reReplaceAll "(?s)^(-.*|.*([^
+            -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*"
+            "''$0''"}}'
         expr: |
           gjallarhorn:alert:value{alertname="ZfsScrubOverdue"}and gjallarhorn:alert:lasted>=3600
         labels:
@@ -1412,7 +1419,7 @@ spec:
         annotations:
           action: |-
             {{$holder:=""}}{{with
-            query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}}{{$holder = (first .).Labels.holder}}{{end}}{{$set:=$labels.pool}}{{range query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}}{{if eq .Labels.holder "snapshots"}}{{$set = .Labels.dataset}}{{end}}{{end}}{{$set = reReplaceAll "^(.* .*)$" "'$1'" $set}}{{if eq $holder "reservations"}}Delete nothing, and make a reservation smaller. List them: `sudo zfs get -r reservation,refreservation {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`{{else}}Delete or move files that you do not need. Their space is free only when their snapshots are gone too. List them: `sudo zfs list -t snapshot {{$set}}`. The runbook says which must stay, and how to destroy the others{{end}}.
+            query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}}{{$holder = (first .).Labels.holder}}{{end}}{{$set:=$labels.pool}}{{range query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}}{{if eq .Labels.holder "snapshots"}}{{$set = .Labels.dataset}}{{end}}{{end}}{{$set = $set | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}{{if eq $holder "reservations"}}Delete nothing, and make a reservation smaller. List them: `sudo zfs get -r reservation,refreservation {{$labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}`{{else}}Delete or move files that you do not need. Their space is free only when their snapshots are gone too. List them: `sudo zfs list -t snapshot {{$set}}`. The runbook says which must stay, and how to destroy the others{{end}}.
           condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 90
           description: |-
             ZFS slows down above 90 %, and writes fail when the pool is full.{{range
@@ -1590,8 +1597,7 @@ spec:
       interval: 1m
       name: gjallarhorn-smart
       rules:
-      - expr: |
-          last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
+      - expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage"}[1d])>=0
         labels: {}
         record: gjallarhorn:alert:open
       - expr: |
@@ -1796,21 +1802,21 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(rpi_fan_stalled==1 unless on(job,instance)max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"})<70 or on(job,instance,fan)(rpi_fan_stalled==1)and on(job,instance,fan)gjallarhorn:held{alertname="PiFanStalled",alert_group!~".*-optional"}>=300,"alert_id","/","job","instance","fan")or gjallarhorn:current{alertname="PiFanStalled",alert_group!~".*-optional"}and on(job,instance,fan)(rpi_fan_stalled)
+          label_join(rpi_fan_stalled==1 unless on(job,instance)max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"})<70 or on(job,instance,fan)(rpi_fan_stalled==1)and on(job,instance,fan)gjallarhorn:held{alertname="PiFanStalled"}>=300,"alert_id","/","job","instance","fan")or gjallarhorn:current{alertname="PiFanStalled"}and on(job,instance,fan)(rpi_fan_stalled)
         labels:
           alert_group: gjallarhorn-pi
           alertname: PiFanStalled
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(rpi_fan_expected==0 and max_over_time(rpi_fan_expected[1d])==1 or on(job,instance)(rpi_fan_expected==0 and on(job,instance)gjallarhorn:held{alertname="PiFanGone",alert_group!~".*-optional"}<23*3600)and on(job,instance)gjallarhorn:held{alertname="PiFanGone",alert_group!~".*-optional"}>=900,"alert_id","/","job","instance")or gjallarhorn:current{alertname="PiFanGone",alert_group!~".*-optional"}and on(job,instance)(rpi_fan_expected==1)
+          label_join(rpi_fan_expected==0 and max_over_time(rpi_fan_expected[1d])==1 or on(job,instance)(rpi_fan_expected==0 and on(job,instance)gjallarhorn:held{alertname="PiFanGone"}<23*3600)and on(job,instance)gjallarhorn:held{alertname="PiFanGone"}>=900,"alert_id","/","job","instance")or gjallarhorn:current{alertname="PiFanGone"}and on(job,instance)(rpi_fan_expected==1)
         labels:
           alert_group: gjallarhorn-pi
           alertname: PiFanGone
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(rpi_rtc_battery_volts>0.5 and rpi_rtc_battery_volts<2.4,"alert_id","/","job","instance")or gjallarhorn:current{alertname="PiRtcCellLow",alert_group!~".*-optional"}and on(job,instance)(rpi_rtc_battery_volts>0.5)
+          label_join(rpi_rtc_battery_volts>0.5 and rpi_rtc_battery_volts<2.4,"alert_id","/","job","instance")or gjallarhorn:current{alertname="PiRtcCellLow"}and on(job,instance)(rpi_rtc_battery_volts>0.5)
         labels:
           alert_group: gjallarhorn-pi
           alertname: PiRtcCellLow
@@ -1923,7 +1929,7 @@ spec:
         labels: {}
         record: gjallarhorn:labels
       - expr: |
-          (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-smart"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1h]))or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id)0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage",alert_state="fault"}[1ms])))
+          (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-smart"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id)0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-ipmi|house-stores|hosts|pi|prometheus|smart)",alertname!~"PiUnderVoltage",alert_state="fault"}[1ms])))
         labels: {}
         record: gjallarhorn:alert:lasted
       - expr: |
@@ -1981,7 +1987,9 @@ spec:
       - alert: CertificateNotRenewed
         annotations:
           action: 'Read the reason: `kubectl get challenges -A`, then `kubectl -n {{or $labels.exported_namespace
-            $labels.namespace}} describe certificate {{$labels.name}}`.'
+            $labels.namespace}} describe certificate {{$labels.name | reReplaceAll "(?s)^(-.*|.*([^
+            -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*"
+            "''$0''"}}`.'
           condition: max by (exported_namespace, namespace, name) (time() - certmanager_certificate_renewal_timestamp_seconds)
             > 86400
           description: cert-manager tries again and again, and fails. Most often the DNS
@@ -2003,9 +2011,9 @@ spec:
           severity: warning
       - alert: DiskBadSectors
         annotations:
-          action: '{{range printf `gjallarhorn:current{alertname="DiskBadSectors",alert_id=%q}`
-            $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Check the backup of what
-            is on it. Test the disk overnight: `sudo smartctl -t long /dev/{{$labels.device}}`.'
+          action: |-
+            {{range
+            printf `gjallarhorn:current{alertname="DiskBadSectors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Check the backup of what is on it. Test the disk overnight: `sudo smartctl -t long {{print "/dev/" $labels.device | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}`.
           condition: delta(smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"}[1d])
             > 0
           description: The disk cannot read these sectors. What was in them is lost, unless
@@ -2046,8 +2054,9 @@ spec:
           severity: warning
       - alert: ArgoAppStuck
         annotations:
-          action: 'Read the reason: `argocd app get {{$labels.name}}`, or open the app in
-            Argo CD.'
+          action: 'Read the reason: `argocd app get {{$labels.name | reReplaceAll "(?s)^(-.*|.*([^
+            -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*"
+            "''$0''"}}`, or open the app in Argo CD.'
           condition: max by (name) (argocd_app_info{autosync_enabled="true",sync_status!="Synced"})
             == 1
           description: The cluster keeps running as it was.
@@ -2057,7 +2066,9 @@ spec:
           over: '{{$labels.name}}: Argo CD alert cleared'
           runbook_url: /runbooks/ArgoAppStuck
           summary: '{{$labels.name}}: Argo CD cannot apply it, changes in Git have no effect.
-            Run argocd app get {{$labels.name}}'
+            Run argocd app get {{$labels.name | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]|
+            {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*"
+            "''$0''"}}'
         expr: |
           gjallarhorn:alert:value{alertname="ArgoAppStuck"}and gjallarhorn:alert:lasted>=3600
         labels:
@@ -2173,7 +2184,7 @@ spec:
         annotations:
           action: |-
             {{range
-            printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Find what is large: `sudo du -xh -t 10M {{or $labels.alert_subject "/" | printf "%q"}} | sort -h | tail -20`.{{if match "^(/|/var|/var/log)?$" $labels.alert_subject}} The runbook says what is safe to delete.{{end}}
+            printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Find what is large: `sudo du -xh -t 10M {{or $labels.alert_subject "/" | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}} | sort -h | tail -20`.{{if match "^(/|/var|/var/log)?$" $labels.alert_subject}} The runbook says what is safe to delete.{{end}}
           condition: (node_filesystem_avail_bytes or host_filesystem_avail_bytes) < 2 *
             2^30 and 100 * gjallarhorn:term:free_part < 10
           description: Databases and logs cannot write to a full disk. MicroK8s stops pods
@@ -2198,7 +2209,7 @@ spec:
         annotations:
           action: |-
             {{range
-            printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Find what is large: `sudo du -xh -t 10M {{or $labels.alert_subject "/" | printf "%q"}} | sort -h | tail -20`.{{if match "^/boot" $labels.alert_subject}} Delete no kernel by hand: the runbook has the steps.{{end}}
+            printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Find what is large: `sudo du -xh -t 10M {{or $labels.alert_subject "/" | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}} | sort -h | tail -20`.{{if match "^/boot" $labels.alert_subject}} Delete no kernel by hand: the runbook has the steps.{{end}}
           condition: 100 * host_filesystem_avail_bytes / host_filesystem_size_bytes < 100
             - 90 and (host_filesystem_avail_bytes < 20 * 2^30 or 100 * host_filesystem_avail_bytes
             / host_filesystem_size_bytes < 5)
@@ -2225,7 +2236,7 @@ spec:
         annotations:
           action: |-
             {{range
-            printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Find folders with many small files: `sudo du -x --inodes -t 1000 {{or $labels.alert_subject "/" | printf "%q"}} | sort -n | tail -20`.
+            printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Find folders with many small files: `sudo du -x --inodes -t 1000 {{or $labels.alert_subject "/" | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}} | sort -n | tail -20`.
           condition: 100 * host_filesystem_files_free / host_filesystem_files < 5
           description: Nothing can create a file when the inodes are used up, although `df
             -h` still shows free space.
@@ -2384,7 +2395,7 @@ spec:
             blocks it.
           condition: rpi_fan_stalled == 1
           description: The fan is switched on but does not turn, so the CPU may overheat.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiFanStalled",alert_group!~".*-optional",alert_id=%q})`
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiFanStalled",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: fan {{$labels.fan}}, not spinning alert
@@ -2393,7 +2404,7 @@ spec:
           summary: '{{stripPort $labels.instance}}: fan {{$labels.fan}} is not spinning.
             Check its plug'
         expr: |
-          gjallarhorn:alert:value{alertname="PiFanStalled",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=300
+          gjallarhorn:alert:value{alertname="PiFanStalled"}and gjallarhorn:alert:lasted>=300
         labels:
           alert_group: ""
           alert_id: ""
@@ -2405,15 +2416,14 @@ spec:
           condition: rpi_fan_expected == 0 and max_over_time(rpi_fan_expected[1d]) == 1
           description: This board had a fan within the last day and has now booted without
             it.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiFanGone",alert_group!~".*-optional",alert_id=%q})`
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiFanGone",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: missing fan alert cleared'
           runbook_url: /runbooks/PiFanGone
           summary: '{{stripPort $labels.instance}}: fan was not detected at boot, nothing
             cools this board. Check its plug, then reboot'
-        expr: |
-          gjallarhorn:alert:value{alertname="PiFanGone",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=900
+        expr: gjallarhorn:alert:value{alertname="PiFanGone"}and gjallarhorn:alert:lasted>=900
         labels:
           alert_group: ""
           alert_id: ""
@@ -2425,7 +2435,7 @@ spec:
           condition: rpi_rtc_battery_volts > 0.5 and rpi_rtc_battery_volts < 2.4
           description: The battery that keeps the clock running while the board is off is
             almost empty.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiRtcCellLow",alert_group!~".*-optional",alert_id=%q})`
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiRtcCellLow",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: clock battery alert cleared'
@@ -2433,7 +2443,7 @@ spec:
           summary: '{{stripPort $labels.instance}}: clock battery at {{printf "%.1f" $value}}
             V, the time is lost without power. Replace it'
         expr: |
-          gjallarhorn:alert:value{alertname="PiRtcCellLow",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=3600
+          gjallarhorn:alert:value{alertname="PiRtcCellLow"}and gjallarhorn:alert:lasted>=3600
         labels:
           alert_group: ""
           alert_id: ""
@@ -2715,8 +2725,7 @@ spec:
       interval: 1m
       name: gjallarhorn-watching
       rules:
-      - expr: |
-          last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
+      - expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog"}[1d])>=0
         labels: {}
         record: gjallarhorn:alert:open
       - expr: |
@@ -2733,49 +2742,49 @@ spec:
         labels: {}
         record: gjallarhorn:last
       - expr: |
-          label_join(quorum_peer_up==0 and on(cluster,peer)max by(cluster,peer)(quorum_peer_up)==1 or on(job,instance,cluster,peer)(quorum_peer_up==0)and on(job,instance,cluster,peer)gjallarhorn:held{alertname="PartialPartition",alert_group!~".*-optional"}>=600,"alert_id","/","job","instance","cluster","peer")or gjallarhorn:current{alertname="PartialPartition",alert_group!~".*-optional"}and on(job,instance,cluster,peer)(quorum_peer_up)
+          label_join(quorum_peer_up==0 and on(cluster,peer)max by(cluster,peer)(quorum_peer_up)==1 or on(job,instance,cluster,peer)(quorum_peer_up==0)and on(job,instance,cluster,peer)gjallarhorn:held{alertname="PartialPartition"}>=600,"alert_id","/","job","instance","cluster","peer")or gjallarhorn:current{alertname="PartialPartition"}and on(job,instance,cluster,peer)(quorum_peer_up)
         labels:
           alert_group: gjallarhorn-datastore
           alertname: PartialPartition
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(max by(cluster,node)(quorum_peer_table_differs)==1,"alert_id","/","cluster","node")or gjallarhorn:current{alertname="RoleTableDiffers",alert_group!~".*-optional"}and on(cluster,node)(quorum_peer_table_differs)
+          label_join(max by(cluster,node)(quorum_peer_table_differs)==1,"alert_id","/","cluster","node")or gjallarhorn:current{alertname="RoleTableDiffers"}and on(cluster,node)(quorum_peer_table_differs)
         labels:
           alert_group: gjallarhorn-datastore
           alertname: RoleTableDiffers
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(max by(cluster,node)(quorum_peer_member)==0 and on(cluster,node)max by(cluster,node)(quorum_peer_up)==1,"alert_id","/","cluster","node")or gjallarhorn:current{alertname="RemovedNodeRunning",alert_group!~".*-optional"}and on(cluster)quorum_peer_member and on(cluster)quorum_peer_up
+          label_join(max by(cluster,node)(quorum_peer_member)==0 and on(cluster,node)max by(cluster,node)(quorum_peer_up)==1,"alert_id","/","cluster","node")or gjallarhorn:current{alertname="RemovedNodeRunning"}and on(cluster)quorum_peer_member and on(cluster)quorum_peer_up
         labels:
           alert_group: gjallarhorn-datastore
           alertname: RemovedNodeRunning
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(max by(cluster)(quorum_domain_loss_tolerable)==0 and on(cluster)max by(cluster)(quorum_failure_domains)>1,"alert_id","/","cluster")or gjallarhorn:current{alertname="DomainNotTolerated",alert_group!~".*-optional"}and on(cluster)(quorum_domain_loss_tolerable and on(cluster)quorum_failure_domains)
+          label_join(max by(cluster)(quorum_domain_loss_tolerable)==0 and on(cluster)max by(cluster)(quorum_failure_domains)>1,"alert_id","/","cluster")or gjallarhorn:current{alertname="DomainNotTolerated"}and on(cluster)(quorum_domain_loss_tolerable and on(cluster)quorum_failure_domains)
         labels:
           alert_group: gjallarhorn-datastore
           alertname: DomainNotTolerated
           severity: info
         record: gjallarhorn:check
       - expr: |
-          label_join(count by(cluster)(count by(cluster,fingerprint)(quorum_certificate_info unless on(job,instance)gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}unless on(cluster)gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault",instance=""}))>1,"alert_id","/","cluster")or gjallarhorn:current{alertname="CertMismatch",alert_group!~".*-optional"}and on(cluster)(quorum_certificate_info unless on(cluster)(last_over_time(quorum_certificate_info[1d])and on(job,instance)up unless on(instance)quorum_certificate_info))
+          label_join(count by(cluster)(count by(cluster,fingerprint)(quorum_certificate_info unless on(job,instance)gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}unless on(cluster)gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault",instance=""}))>1,"alert_id","/","cluster")or gjallarhorn:current{alertname="CertMismatch"}and on(cluster)(quorum_certificate_info unless on(cluster)(last_over_time(quorum_certificate_info[1d])and on(job,instance)up unless on(instance)quorum_certificate_info))
         labels:
           alert_group: gjallarhorn-datastore
           alertname: CertMismatch
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(quorum_identity_ok==0,"alert_id","/","job","instance","check")or gjallarhorn:current{alertname="IdentityBroken",alert_group!~".*-optional"}and on(job,instance,check)(quorum_identity_ok)
+          label_join(quorum_identity_ok==0,"alert_id","/","job","instance","check")or gjallarhorn:current{alertname="IdentityBroken"}and on(job,instance,check)(quorum_identity_ok)
         labels:
           alert_group: gjallarhorn-datastore
           alertname: IdentityBroken
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(floor(100*rate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m]))>=90,"alert_id","/","job","instance")or gjallarhorn:current{alertname="DqliteCpuHigh",alert_group!~".*-optional"}and on(job,instance)(100*irate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m])<90)
+          label_join(floor(100*rate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m]))>=90,"alert_id","/","job","instance")or gjallarhorn:current{alertname="DqliteCpuHigh"}and on(job,instance)(100*irate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m])<90)
         labels:
           alert_group: gjallarhorn-datastore
           alertname: DqliteCpuHigh
@@ -3024,14 +3033,14 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(node_conformity_ok{check="swap_stays_off"}==0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="NodeSwapWillReturn",alert_group!~".*-optional"}and on(job,instance)(node_conformity_ok{check="swap_stays_off"})
+          label_join(node_conformity_ok{check="swap_stays_off"}==0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="NodeSwapWillReturn"}and on(job,instance)(node_conformity_ok{check="swap_stays_off"})
         labels:
           alert_group: gjallarhorn-node
           alertname: NodeSwapWillReturn
           severity: info
         record: gjallarhorn:check
       - expr: |
-          label_join(count by(machine_id_hash)(group by(instance,machine_id_hash)(node_conformity_info{machine_id_hash!=""}))>1,"alert_id","/","machine_id_hash")or gjallarhorn:current{alertname="NodeMachineIdDuplicate",alert_group!~".*-optional"}and on()node_conformity_info{machine_id_hash!=""}unless on(machine_id_hash)(last_over_time(node_conformity_info{machine_id_hash!=""}[1d])and on(job,instance)up unless on(instance)node_conformity_info{machine_id_hash!=""})
+          label_join(count by(machine_id_hash)(group by(instance,machine_id_hash)(node_conformity_info{machine_id_hash!=""}))>1,"alert_id","/","machine_id_hash")or gjallarhorn:current{alertname="NodeMachineIdDuplicate"}and on()node_conformity_info{machine_id_hash!=""}unless on(machine_id_hash)(last_over_time(node_conformity_info{machine_id_hash!=""}[1d])and on(job,instance)up unless on(instance)node_conformity_info{machine_id_hash!=""})
         labels:
           alert_group: gjallarhorn-node
           alertname: NodeMachineIdDuplicate
@@ -3233,7 +3242,7 @@ spec:
         labels: {}
         record: gjallarhorn:labels
       - expr: |
-          (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1h]))or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id)0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog",alert_state="fault"}[1ms])))
+          (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id)0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(datastore|house-hosts|house|microk8s|node|quorum|watching|router)",alertname!~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog",alert_state="fault"}[1ms])))
         labels: {}
         record: gjallarhorn:alert:lasted
       - expr: |
@@ -3286,14 +3295,14 @@ spec:
         record: gjallarhorn:evidence
       - alert: PartialPartition
         annotations:
-          action: 'On {{stripPort $labels.instance}}: `nc -vz {{$labels.node}} {{if query
-            (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}2379{{else}}19001{{end}}`
-            and `ip route get {{$labels.node}}`.'
+          action: |-
+            {{$node:=$labels.node | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}On {{stripPort $labels.instance}}: `nc -vz {{$node}} {{if
+            query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}2379{{else}}19001{{end}}` and `ip route get {{$node}}`.
           condition: quorum_peer_up == 0 and on (cluster, peer) max by (cluster, peer) (quorum_peer_up)
             == 1
           description: The connection between two members is blocked. The cluster may stop
             when the leader changes.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PartialPartition",alert_group!~".*-optional",alert_id=%q})`
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PartialPartition",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: '{{$labels.cluster}}: {{stripPort $labels.instance}} to {{$labels.node}},
@@ -3302,7 +3311,7 @@ spec:
           summary: '{{$labels.cluster}}: {{stripPort $labels.instance}} cannot reach {{$labels.node}},
             other nodes can. Check firewall and route'
         expr: |
-          gjallarhorn:alert:value{alertname="PartialPartition",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=600
+          gjallarhorn:alert:value{alertname="PartialPartition"}and gjallarhorn:alert:lasted>=600
         labels:
           alert_group: ""
           alert_id: ""
@@ -3314,7 +3323,7 @@ spec:
             -n 100`{{end}}.'
           condition: max by (cluster, node) (quorum_peer_table_differs) == 1
           description: A voter or standby should have the leader's member list within seconds.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RoleTableDiffers",alert_group!~".*-optional",alert_id=%q})`
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RoleTableDiffers",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: '{{$labels.cluster}}: {{$labels.node}}, member list alert cleared'
@@ -3322,7 +3331,7 @@ spec:
           summary: '{{$labels.cluster}}: {{$labels.node}} has a different member list than
             the leader, it may be behind. Check its log'
         expr: |
-          gjallarhorn:alert:value{alertname="RoleTableDiffers",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=600
+          gjallarhorn:alert:value{alertname="RoleTableDiffers"}and gjallarhorn:alert:lasted>=600
         labels:
           alert_group: ""
           alert_id: ""
@@ -3334,7 +3343,7 @@ spec:
           condition: max by (cluster, node) (quorum_peer_member) == 0 and on (cluster, node)
             max by (cluster, node) (quorum_peer_up) == 1
           description: The node is running, but the leader does not list it as a member.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RemovedNodeRunning",alert_group!~".*-optional",alert_id=%q})`
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RemovedNodeRunning",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: '{{$labels.cluster}}: {{$labels.node}}, removed node alert cleared'
@@ -3342,7 +3351,7 @@ spec:
           summary: '{{$labels.cluster}}: {{$labels.node}} was removed but is still running,
             its pods are not managed. Let it leave'
         expr: |
-          gjallarhorn:alert:value{alertname="RemovedNodeRunning",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=600
+          gjallarhorn:alert:value{alertname="RemovedNodeRunning"}and gjallarhorn:alert:lasted>=600
         labels:
           alert_group: ""
           alert_id: ""
@@ -3355,7 +3364,7 @@ spec:
             max by (cluster) (quorum_failure_domains) > 1
           description: Even with all nodes up, the cluster loses its quorum when the domain
             with the most voters fails.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DomainNotTolerated",alert_group!~".*-optional",alert_id=%q})`
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DomainNotTolerated",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: '{{$labels.cluster}}: failure domain alert cleared'
@@ -3363,7 +3372,7 @@ spec:
           summary: '{{$labels.cluster}}: losing one failure domain stops the cluster, it
             has too many voters. Spread them'
         expr: |
-          gjallarhorn:alert:value{alertname="DomainNotTolerated",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=900
+          gjallarhorn:alert:value{alertname="DomainNotTolerated"}and gjallarhorn:alert:lasted>=900
         labels:
           alert_group: ""
           alert_id: ""
@@ -3379,7 +3388,7 @@ spec:
             > 1
           description: All nodes of a cluster need the same {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}`
             $labels.cluster)}}authority{{else}}certificate and key{{end}}.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="CertMismatch",alert_group!~".*-optional",alert_id=%q})`
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="CertMismatch",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: '{{$labels.cluster}}: different certificates alert cleared'
@@ -3387,7 +3396,7 @@ spec:
           summary: '{{$labels.cluster}}: nodes have {{$value}} different cluster certificates
             and reject each other. Copy one to all'
         expr: |
-          gjallarhorn:alert:value{alertname="CertMismatch",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=600
+          gjallarhorn:alert:value{alertname="CertMismatch"}and gjallarhorn:alert:lasted>=600
         labels:
           alert_group: ""
           alert_id: ""
@@ -3398,7 +3407,7 @@ spec:
             with `ip addr`. Give the node its old address back.
           condition: quorum_identity_ok == 0
           description: The cluster files on this node do not match its address or its membership.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="IdentityBroken",alert_group!~".*-optional",alert_id=%q})`
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="IdentityBroken",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: node identity alert cleared'
@@ -3407,7 +3416,7 @@ spec:
             {{stripPort $labels.instance}}: {{if
             eq $labels.check "address_local"}}its cluster address is not on this host, it may not start again. Restore the address{{else if eq $labels.check "address_resolvable"}}its cluster name has no IP address, other nodes cannot reach it. Check DNS{{else if eq $labels.check "in_table"}}not in the leader's member list. Run curl localhost:19137/explain/quorum{{else}}member list is out of date. Run curl localhost:19137/explain/quorum{{end}}
         expr: |
-          gjallarhorn:alert:value{alertname="IdentityBroken",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=600
+          gjallarhorn:alert:value{alertname="IdentityBroken"}and gjallarhorn:alert:lasted>=600
         labels:
           alert_group: ""
           alert_id: ""
@@ -3420,7 +3429,7 @@ spec:
             >= 90
           description: The datastore is permanently busy. Its voters answer late, which
             leads to leader elections.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DqliteCpuHigh",alert_group!~".*-optional",alert_id=%q})`
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DqliteCpuHigh",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: dqlite CPU alert cleared'
@@ -3428,7 +3437,7 @@ spec:
           summary: '{{stripPort $labels.instance}}: dqlite uses {{$value}} % of a CPU core,
             the Kubernetes API is slow. Check disk and swap'
         expr: |
-          gjallarhorn:alert:value{alertname="DqliteCpuHigh",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=900
+          gjallarhorn:alert:value{alertname="DqliteCpuHigh"}and gjallarhorn:alert:lasted>=900
         labels:
           alert_group: ""
           alert_id: ""
@@ -3621,8 +3630,10 @@ spec:
           severity: warning
       - alert: HostUnitFailed
         annotations:
-          action: 'Read why: `sudo journalctl -u ''{{$labels.name}}'' -n 50`. Then start
-            it: `sudo systemctl start ''{{$labels.name}}''`.'
+          action: '{{$unit:=$labels.name | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$"
+            "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*" "''$0''"}}Read
+            why: `sudo journalctl -u {{$unit}} -n 50`. Then start it: `sudo systemctl start
+            {{$unit}}`.'
           condition: host_unit_state{state="failed"} or increase(host_unit_restarts_total[1h])
             >= 3
           description: '{{if eq $value 2.0}}It ends soon after each start, and systemd starts
@@ -3632,8 +3643,9 @@ spec:
             .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: {{$labels.name}}, failed unit alert cleared'
           runbook_url: /runbooks/HostUnitFailed
-          summary: '{{stripPort $labels.instance}}: {{$labels.name}} {{if eq $value 2.0}}keeps
-            restarting{{else}}failed and does not run{{end}}. See systemctl status {{$labels.name}}'
+          summary: |-
+            {{stripPort $labels.instance}}: {{$labels.name}} {{if
+            eq $value 2.0}}keeps restarting{{else}}failed and does not run{{end}}. See systemctl status {{$labels.name | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}
         expr: |
           gjallarhorn:alert:value{alertname="HostUnitFailed"}and gjallarhorn:alert:lasted>=600
         labels:
@@ -3664,9 +3676,8 @@ spec:
           severity: warning
       - alert: DiskErrors
         annotations:
-          action: |-
-            {{range
-            printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Copy what you need from it ({{$labels.device}}) first. Then look at `sudo dmesg | grep -i -e ext4 -e 'I/O error'`, and replace the disk or SD card.
+          action: Copy what you need from it ({{$labels.device}}) first. Then look at `sudo
+            dmesg | grep -i -e ext4 -e 'I/O error'`, and replace the disk or SD card.
           condition: time() - house_filesystem_last_error_timestamp_seconds < 86400
           description: The file system found damaged data within the last day. Many systems
             then stop all writing, although the disk still looks writable.
@@ -3844,9 +3855,10 @@ spec:
           severity: warning
       - alert: NodeNotReady
         annotations:
-          action: 'See why: `microk8s kubectl describe node {{toLower $labels.node}}`. On
-            {{$labels.node}}: `sudo journalctl -u snap.microk8s.daemon-kubelite -u snap.microk8s.daemon-containerd
-            -n 50`.'
+          action: 'See why: `microk8s kubectl describe node {{toLower $labels.node | reReplaceAll
+            "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll
+            ".*[^\\w@:./-].*" "''$0''"}}`. On {{$labels.node}}: `sudo journalctl -u snap.microk8s.daemon-kubelite
+            -u snap.microk8s.daemon-containerd -n 50`.'
           condition: quorum_kubernetes_node_ready == 0
           description: Kubernetes starts its pods on other nodes, except those with a volume
             on this one.
@@ -3865,7 +3877,9 @@ spec:
           severity: warning
       - alert: KubeNodeDrained
         annotations:
-          action: 'When your work on the node is done: `kubectl uncordon {{$labels.instance}}`.'
+          action: 'When your work on the node is done: `kubectl uncordon {{$labels.instance
+            | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "''"
+            "''\\''''"|reReplaceAll ".*[^\\w@:./-].*" "''$0''"}}`.'
           condition: kube_node_spec_unschedulable == 1 and on () kube_pod_info{node=""}
           description: These pods cannot start on another node.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="KubeNodeDrained",alert_id=%q})`
@@ -3874,7 +3888,9 @@ spec:
           over: '{{$labels.instance}}: drained node alert cleared'
           runbook_url: /runbooks/KubeNodeDrained
           summary: '{{$labels.instance}}: is drained, pods with a volume on it cannot start.
-            Run kubectl uncordon {{$labels.instance}}'
+            Run kubectl uncordon {{$labels.instance | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]|
+            {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*"
+            "''$0''"}}'
         expr: |
           gjallarhorn:alert:value{alertname="KubeNodeDrained"}and gjallarhorn:alert:lasted>=720
         labels:
@@ -4047,7 +4063,7 @@ spec:
             that, as the runbook says.'
           condition: node_conformity_ok{check="swap_stays_off"} == 0
           description: Swap is off now, but something on this host turns it on at boot.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeSwapWillReturn",alert_group!~".*-optional",alert_id=%q})`
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeSwapWillReturn",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: swap after reboot alert cleared'
@@ -4056,7 +4072,7 @@ spec:
             {{$by:=query (printf `node_conformity_swap_at_boot{instance=%q}==1` $labels.instance)|sortByLabel "by"}}{{stripPort $labels.instance}}: swap will be on again after a reboot{{with
             $by}} (turned on by {{reReplaceAll "_" "-" (first .).Labels.by}}){{end}}. Disable it first
         expr: |
-          gjallarhorn:alert:value{alertname="NodeSwapWillReturn",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=3600
+          gjallarhorn:alert:value{alertname="NodeSwapWillReturn"}and gjallarhorn:alert:lasted>=3600
         labels:
           alert_group: ""
           alert_id: ""
@@ -4069,7 +4085,7 @@ spec:
             > 1
           description: An SD card was copied together with its machine-id. DHCP, journald
             and some cluster software take such hosts for one.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeMachineIdDuplicate",alert_group!~".*-optional",alert_id=%q})`
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeMachineIdDuplicate",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: 'machine-id: {{$labels.machine_id_hash}}, duplicate alert cleared'
@@ -4081,7 +4097,7 @@ spec:
             {{$twins:=query (printf `group by(instance)(node_conformity_info{machine_id_hash=%q})` $labels.machine_id_hash)|sortByLabel "instance"}}{{range
             $i, $twin:=$twins}}{{if $i}}+{{end}}{{stripPort $twin.Labels.instance}}{{end}}: {{$value}} hosts have the same machine-id. Give each its own
         expr: |
-          gjallarhorn:alert:value{alertname="NodeMachineIdDuplicate",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=900
+          gjallarhorn:alert:value{alertname="NodeMachineIdDuplicate"}and gjallarhorn:alert:lasted>=900
         labels:
           alert_group: ""
           alert_id: ""
@@ -4090,7 +4106,7 @@ spec:
         annotations:
           action: |-
             {{with
-            query (printf `group by(node,cause)(quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster)|sortByLabel "node"}}A start does not repair {{(first .).Labels.node}}: {{if eq (first .).Labels.cause "files_damaged"}}let it leave and join again, as the runbook says{{else}}run `curl localhost:19137/explain/quorum` there{{end}}.{{else}}Bring back the node that is named{{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}: start its etcd, or read its log{{else}}. Run there: `microk8s start`{{end}}.{{end}} Before you restart any other node, run `curl --fail-with-body -G localhost:19137/v1/safe-to-stop -d node=NODE`.
+            query (printf `group by(node,cause)(quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster)|sortByLabel "node"}}A start does not repair {{(first .).Labels.node | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}: {{if eq (first .).Labels.cause "files_damaged"}}let it leave and join again, as the runbook says{{else}}run `curl localhost:19137/explain/quorum` there{{end}}.{{else}}Bring back the node that is named{{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}: start its etcd, or read its log{{else}}. Run there: `microk8s start`{{end}}.{{end}} Before you restart any other node, run `curl --fail-with-body -G localhost:19137/v1/safe-to-stop -d node=NODE`.
           condition: max by (cluster) (quorum_failures_tolerable) == 0 and on (cluster)
             max by (cluster) (quorum_voters) >= 3
           description: 'Just enough voters are left for a quorum.{{if not (query (printf
@@ -4196,7 +4212,7 @@ spec:
         annotations:
           action: |-
             On {{$labels.node}}: {{if
-            query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}start etcd{{else}}`microk8s start`{{end}}. If it stays down, see the runbook. If the node is gone for good, remove it as the runbook says.{{if not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster))}}{{with query (printf `quorum_member_info{cluster=%q,node=%q,address!=""}` $labels.cluster $labels.node)}} Its address is {{stripPort (first .).Labels.address}}.{{end}}{{end}}
+            query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}start etcd{{else}}`microk8s start`{{end}}. If it stays down, see the runbook. If the node is gone for good, remove it as the runbook says.{{if not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster))}}{{with query (printf `quorum_member_info{cluster=%q,node=%q,address!=""}` $labels.cluster $labels.node)}} Its address is {{stripPort (first .).Labels.address | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}.{{end}}{{end}}
           address: |-
             {{if
             not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster))}}{{with query (printf `quorum_member_info{cluster=%q,node=%q,address!=""}` $labels.cluster $labels.node)}}{{stripPort (first .).Labels.address}}{{end}}{{end}}
@@ -4268,7 +4284,7 @@ spec:
         annotations:
           action: |-
             {{if
-            $labels.instance}}Check whether the host is up: `ping {{stripPort $labels.instance}}`. If it is, run `kubectl -n gjallarhorn get pods -o wide`.{{else}}Open the targets page of Prometheus. The name of the job must contain `gjallarhorn-exporter`.{{end}}
+            $labels.instance}}Check whether the host is up: `ping {{stripPort $labels.instance | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}`. If it is, run `kubectl -n gjallarhorn get pods -o wide`.{{else}}Open the targets page of Prometheus. The name of the job must contain `gjallarhorn-exporter`.{{end}}
           condition: up{job=~".*gjallarhorn-exporter.*"} == 0
           description: |-
             {{$hosts:=query (printf `group by(host)(label_replace(abs(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance!=""}-scalar(max(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance=%q})))<=120,"host","$1","instance","(.+?)(:[0-9]+)?"))` (or $labels.instance "-"))|sortByLabel "host"}}{{if
@@ -4295,7 +4311,7 @@ spec:
         annotations:
           action: |-
             {{if
-            $labels.instance}}Check whether the host is up: `ping {{stripPort $labels.instance}}`. If it is, run `kubectl -n gjallarhorn get pods -o wide`.{{else}}Open the targets page of Prometheus. The name of the job must contain `gjallarhorn-exporter`.{{end}}
+            $labels.instance}}Check whether the host is up: `ping {{stripPort $labels.instance | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}`. If it is, run `kubectl -n gjallarhorn get pods -o wide`.{{else}}Open the targets page of Prometheus. The name of the job must contain `gjallarhorn-exporter`.{{end}}
           condition: up{job=~".*gjallarhorn-exporter.*"} == 0 or absent(up{job=~".*gjallarhorn-exporter.*"})
           description: |-
             {{$hosts:=query (printf `group by(host)(label_replace(abs(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance!=""}-scalar(max(gjallarhorn:alert:lasted{alertname="ExporterDown",job!="gjallarhorn-exporter-backup",instance=%q})))<=120,"host","$1","instance","(.+?)(:[0-9]+)?"))` (or $labels.instance "-"))|sortByLabel "host"}}{{if
@@ -4322,7 +4338,7 @@ spec:
         annotations:
           action: |-
             {{if
-            $value}}Run `sudo modprobe zfs`. The runbook has the steps if that fails, and for the reboot that imports the pools.{{else}}See which machine answers: `ssh {{stripPort $labels.instance}} hostname`. If it is the right one, run `sudo modprobe zfs` there.{{end}}
+            $value}}Run `sudo modprobe zfs`. The runbook has the steps if that fails, and for the reboot that imports the pools.{{else}}See which machine answers: `ssh {{stripPort $labels.instance | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}} hostname`. If it is the right one, run `sudo modprobe zfs` there.{{end}}
           condition: gjallarhorn_role_expected{role="zfs"} == 1 and on (job, instance, role)
             gjallarhorn_role_active == 0
           description: This host had ZFS before, and now its kernel module is not loaded.
@@ -4345,8 +4361,9 @@ spec:
         annotations:
           action: 'See what the exporter looks for: `kubectl -n gjallarhorn exec $(kubectl
             -n gjallarhorn get pods -o name -l app.kubernetes.io/component=exporter --field-selector
-            spec.nodeName={{ $labels.instance }}) -- /gjallarhorn-exporter discover --root
-            /host`.'
+            spec.nodeName={{$labels.instance|reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$"
+            "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*" "''$0''"}})
+            -- /gjallarhorn-exporter discover --root /host`.'
           condition: gjallarhorn_role_expected{role!="zfs"} == 1 and on (job, instance,
             role) gjallarhorn_role_active == 0
           description: The exporter monitored this on the host before and no longer finds
@@ -4630,8 +4647,7 @@ spec:
     -
       name: gjallarhorn-zfs-urgent
       rules:
-      - expr: |
-          last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1d])>=0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1d])
+      - expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1d])>=0
         labels:
           alert_urgent: ""
         record: gjallarhorn:alert:open
@@ -4652,35 +4668,35 @@ spec:
           alert_urgent: ""
         record: gjallarhorn:last
       - expr: |
-          label_join(floor(max by(cluster)(increase(quorum_leader_changes_total[15m])))-scalar(sum(resets(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[15m]))or vector(0))>=4,"alert_id","/","cluster")or gjallarhorn:current{alertname="LeaderFlapping",alert_group!~".*-optional"}and on(cluster)(quorum_leader_changes_total and on(cluster)quorum_leader_changes_total offset 13m)
+          label_join(floor(max by(cluster)(increase(quorum_leader_changes_total[15m])))-scalar(sum(resets(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[15m]))or vector(0))>=4,"alert_id","/","cluster")or gjallarhorn:current{alertname="LeaderFlapping"}and on(cluster)(quorum_leader_changes_total and on(cluster)quorum_leader_changes_total offset 13m)
         labels:
           alert_group: gjallarhorn-datastore
           alertname: LeaderFlapping
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(count by(cluster)(count by(cluster,member)(quorum_leader_info unless on(job,instance)gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}unless on(cluster)gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault",instance=""}))>1 or on(cluster)max by(cluster)(quorum_leaders_claimed)>1,"alert_id","/","cluster")or gjallarhorn:current{alertname="SplitView",alert_group!~".*-optional"}and on(cluster)(quorum_leaders_claimed or quorum_leader_info)
+          label_join(count by(cluster)(count by(cluster,member)(quorum_leader_info unless on(job,instance)gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}unless on(cluster)gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault",instance=""}))>1 or on(cluster)max by(cluster)(quorum_leaders_claimed)>1,"alert_id","/","cluster")or gjallarhorn:current{alertname="SplitView"}and on(cluster)(quorum_leaders_claimed or quorum_leader_info)
         labels:
           alert_group: gjallarhorn-datastore
           alertname: SplitView
           severity: critical
         record: gjallarhorn:check
       - expr: |
-          label_join(quorum_store_corrupt_files>0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="StoreCorrupt",alert_group!~".*-optional"}and on(job,instance)(quorum_store_corrupt_files)
+          label_join(quorum_store_corrupt_files>0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="StoreCorrupt"}and on(job,instance)(quorum_store_corrupt_files)
         labels:
           alert_group: gjallarhorn-datastore
           alertname: StoreCorrupt
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(quorum_store_gaps>0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="StoreGap",alert_group!~".*-optional"}and on(job,instance)(quorum_store_gaps)
+          label_join(quorum_store_gaps>0,"alert_id","/","job","instance")or gjallarhorn:current{alertname="StoreGap"}and on(job,instance)(quorum_store_gaps)
         labels:
           alert_group: gjallarhorn-datastore
           alertname: StoreGap
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(floor(100*host_aio_requests/host_aio_requests_max)>=90,"alert_id","/","job","instance")or gjallarhorn:current{alertname="AioExhausted",alert_group!~".*-optional"}and on(job,instance)(host_aio_requests and host_aio_requests_max)
+          label_join(floor(100*host_aio_requests/host_aio_requests_max)>=90,"alert_id","/","job","instance")or gjallarhorn:current{alertname="AioExhausted"}and on(job,instance)(host_aio_requests and host_aio_requests_max)
         labels:
           alert_group: gjallarhorn-datastore
           alertname: AioExhausted
@@ -4965,7 +4981,7 @@ spec:
           alert_urgent: ""
         record: gjallarhorn:labels
       - expr: |
-          (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs-urgent"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"AioExhausted|BackupInFuture|BackupSpaceLow|BackupStaleLock|BackupTakesTooLong|BackupVerifyOverdue|BackupWatchedTwice|CertMismatch|DomainNotTolerated|DqliteCpuHigh|IdentityBroken|LeaderFlapping|NodeMachineIdDuplicate|NodeSwapWillReturn|PartialPartition|PiFanGone|PiFanStalled|PiRtcCellLow|RemovedNodeRunning|RoleTableDiffers|SplitView|StoreCorrupt|StoreGap",alert_group=~".*-optional"}[1h]))or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id)0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms])))
+          (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}<=scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs-urgent"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"})+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id)0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id)0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(datastore|house|microk8s|pi|quorum|watching|zfs)",alertname=~"AioExhausted|ApiServerDown|EtcdAlarm|KubernetesDown|LeaderFlapping|MainsLost|PiUnderVoltage|QuorumLost|RulesFailing|SeparateCluster|SourceBlocked|SourceStale|SplitView|StoreCorrupt|StoreFrozen|StoreGap|UpsBatteryLow|UpsNotProtecting|UpsSilent|Watchdog|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms])))
         labels:
           alert_urgent: ""
         record: gjallarhorn:alert:lasted
@@ -5025,14 +5041,14 @@ spec:
             >= 4
           description: The cluster keeps losing its leader because it answers too late,
             most often because of its disk.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="LeaderFlapping",alert_group!~".*-optional",alert_id=%q})`
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="LeaderFlapping",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: '{{$labels.cluster}}: frequent elections alert cleared'
           runbook_url: /runbooks/LeaderFlapping
           summary: '{{$labels.cluster}}: {{$value}} leader elections in 15 min, each stops
             all writes for seconds. Check disks and load'
-        expr: gjallarhorn:alert:value{alertname="LeaderFlapping",alert_group!~".*-optional"}
+        expr: gjallarhorn:alert:value{alertname="LeaderFlapping"}
         labels:
           alert_group: ""
           alert_id: ""
@@ -5045,15 +5061,14 @@ spec:
             > 1
           description: Exporters on different nodes see different leaders. Usually only
             one of them can store anything; if both do, the changes of one get lost.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SplitView",alert_group!~".*-optional",alert_id=%q})`
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SplitView",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: '{{$labels.cluster}}: several leaders alert cleared'
           runbook_url: /runbooks/SplitView
           summary: '{{$labels.cluster}}: {{$value}} nodes are seen as leader, the cluster
             may be split. Check the network'
-        expr: |
-          gjallarhorn:alert:value{alertname="SplitView",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=30
+        expr: gjallarhorn:alert:value{alertname="SplitView"}and gjallarhorn:alert:lasted>=30
         labels:
           alert_group: ""
           alert_id: ""
@@ -5065,7 +5080,7 @@ spec:
           condition: quorum_store_corrupt_files > 0
           description: dqlite renamed the damaged file and copied its content from another
             node. The disk may do it again.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="StoreCorrupt",alert_group!~".*-optional",alert_id=%q})`
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="StoreCorrupt",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: corrupt datastore files alert cleared'
@@ -5074,7 +5089,7 @@ spec:
             eq $value 1.0}}file{{else}}files{{end}} and repaired the datastore. Check the
             disk'
         expr: |
-          gjallarhorn:alert:value{alertname="StoreCorrupt",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=300
+          gjallarhorn:alert:value{alertname="StoreCorrupt"}and gjallarhorn:alert:lasted>=300
         labels:
           alert_group: ""
           alert_id: ""
@@ -5085,15 +5100,14 @@ spec:
             the cluster and join again (runbook).
           condition: quorum_store_gaps > 0
           description: Log entries are missing on the disk of this node.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="StoreGap",alert_group!~".*-optional",alert_id=%q})`
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="StoreGap",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: datastore log gap alert cleared'
           runbook_url: /runbooks/StoreGap
           summary: '{{stripPort $labels.instance}}: datastore log has a gap, dqlite may
             not start again. Do not restart this node'
-        expr: |
-          gjallarhorn:alert:value{alertname="StoreGap",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=300
+        expr: gjallarhorn:alert:value{alertname="StoreGap"}and gjallarhorn:alert:lasted>=300
         labels:
           alert_group: ""
           alert_id: ""
@@ -5105,7 +5119,7 @@ spec:
           condition: floor(100 * host_aio_requests / host_aio_requests_max) >= 90
           description: Programs on this host have reserved almost all asynchronous I/O requests
             that the kernel allows.
-          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="AioExhausted",alert_group!~".*-optional",alert_id=%q})`
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="AioExhausted",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: async I/O limit alert cleared'
@@ -5113,7 +5127,7 @@ spec:
           summary: '{{stripPort $labels.instance}}: {{$value}} % of async I/O requests are
             in use, dqlite may not start. Raise fs.aio-max-nr'
         expr: |
-          gjallarhorn:alert:value{alertname="AioExhausted",alert_group!~".*-optional"}and gjallarhorn:alert:lasted>=300
+          gjallarhorn:alert:value{alertname="AioExhausted"}and gjallarhorn:alert:lasted>=300
         labels:
           alert_group: ""
           alert_id: ""
@@ -5292,7 +5306,7 @@ spec:
         annotations:
           action: |-
             {{with
-            query (printf `group by(node)(quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster)|sortByLabel "node"}}A start does not repair {{(first .).Labels.node}}: run `curl localhost:19137/explain/quorum` there.{{else}}Start the nodes that are down, one by one.{{end}} Do not {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}remove members, reset the cluster or delete etcd's data.{{else}}let a node leave, and do not remove or reset one.{{end}}
+            query (printf `group by(node)(quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster)|sortByLabel "node"}}A start does not repair {{(first .).Labels.node | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}: run `curl localhost:19137/explain/quorum` there.{{else}}Start the nodes that are down, one by one.{{end}} Do not {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}remove members, reset the cluster or delete etcd's data.{{else}}let a node leave, and do not remove or reset one.{{end}}
           condition: max(quorum_margin) < 0 or max(quorum_leader_confirmed) == 0
           description: Too few voters agree, or none of them is leader. Running pods keep
             running, but nothing can be started, moved or changed.
@@ -5336,7 +5350,7 @@ spec:
         annotations:
           action: |-
             {{with
-            query (printf `max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster)|sortByLabel "node"}}On {{(first .).Labels.node}}: `df -h /var/snap`. If it has space, restart MicroK8s there as the runbook says. Its dqlite no longer stores the last write, most often since its disk was full for a moment.{{else}}{{$writable:=query (printf `count(group by(instance)(quorum_store_writable{cluster=%q}==1 and on(job,instance)quorum_own_member_info{role="voter"}unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))>=max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster)}}{{if and $writable (query (printf `(quorum_api_server_ready{cluster=%q}==1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"})unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster))}}On each voter: `iostat -x 5 3`, then `sudo journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`.{{else if $writable}}On each node: `microk8s kubectl get --raw /readyz`. Where it fails: `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`.{{else}}{{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}On each member: `sudo dmesg -T | tail -50`, and read etcd's log. Then check the API server.{{else}}Check the disk of every voter: `df -h /var/snap`. Free up space before you restart anything.{{end}}{{end}}{{end}}
+            query (printf `max by(node)(quorum_peer_stays_behind{cluster=%q})==1` $labels.cluster)|sortByLabel "node"}}On {{(first .).Labels.node | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}: `df -h /var/snap`. If it has space, restart MicroK8s there as the runbook says. Its dqlite no longer stores the last write, most often since its disk was full for a moment.{{else}}{{$writable:=query (printf `count(group by(instance)(quorum_store_writable{cluster=%q}==1 and on(job,instance)quorum_own_member_info{role="voter"}unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))>=max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster)}}{{if and $writable (query (printf `(quorum_api_server_ready{cluster=%q}==1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"})unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster))}}On each voter: `iostat -x 5 3`, then `sudo journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`.{{else if $writable}}On each node: `microk8s kubectl get --raw /readyz`. Where it fails: `sudo journalctl -u snap.microk8s.daemon-kubelite -n 50`.{{else}}{{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}On each member: `sudo dmesg -T | tail -50`, and read etcd's log. Then check the API server.{{else}}Check the disk of every voter: `df -h /var/snap`. Free up space before you restart anything.{{end}}{{end}}{{end}}
           condition: max(delta(quorum_raft_last_index[1m])) == 0
           description: |-
             The cluster has a leader, but nothing has been stored for two minutes: too many voters cannot write{{if
@@ -5467,9 +5481,9 @@ spec:
           severity: info
       - alert: ZfsPoolSuspended
         annotations:
-          action: 'Reconnect the disks (cable, power, enclosure), then run `sudo zpool clear
-            {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}}`. Do not reboot before that:
-            unsaved writes are still in memory.'
+          action: |-
+            {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{range
+            query (printf `zfs_disk_info{%s}and on(vdev)zfs_disk_repair_order{%s,step="newer"}` $p $p)}}Leave the disk ({{.Labels.name}}) disconnected: it has newer data than the pool. {{end}}Reconnect the disks (cable, power, enclosure), then run `sudo zpool clear {{$labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}`. Do not reboot before that: unsaved writes are still in memory.
           condition: zfs_pool_state{state="suspended"} == 1
           description: |-
             Too many disks of {{$labels.pool}} failed at once. ZFS holds all writes until they are back, and programs that write to the pool hang. Data already on disk is safe.{{""}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{with
@@ -5491,8 +5505,9 @@ spec:
       - alert: ZfsPoolUnavailable
         annotations:
           action: 'See which disks are missing: `ls -l /dev/disk/by-id`. Reconnect them
-            (cable, power), then run `sudo zpool clear {{reReplaceAll "^(.* .*)$" "''$1''"
-            $labels.pool}}`.'
+            (cable, power), then run `sudo zpool clear {{$labels.pool | reReplaceAll "(?s)^(-.*|.*([^
+            -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*"
+            "''$0''"}}`.'
           condition: zfs_pool_state{state!~"online|degraded|suspended"} == 1
           description: |-
             {{$labels.pool}} has fewer disks than it needs, or its metadata is damaged. Nothing on it can be read until the disks are back.{{""}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{with
@@ -5557,11 +5572,11 @@ spec:
         annotations:
           action: |-
             {{$below:=print $labels.vdev "/.*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$repairs:=query (printf `sort(zfs_disk_info{%s}*on(vdev)group_left(step,state)topk by(vdev)(1,zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$first:=$repairs}}{{$step:=""}}{{$name:=""}}{{with
-            $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{$pool:=reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}{{range $first}}{{$next:=query (printf `zfs_disk_next_step_info{%s,vdev=%q}` $p .Labels.vdev)}}{{if $next}}{{(first $next).Labels.action}}{{else if eq $step "wait"}}Let the resilver finish, and pull no disk until then. Its progress: `sudo zpool status {{$pool}}`.{{else if eq $step "reconnect"}}Check cable and power of the disk ({{$name}}), then run `sudo zpool clear {{$pool}}`. A new disk cannot be filled without it.{{else if eq $step "online"}}Run `sudo zpool online {{$pool}} {{.Labels.guid}}`. If the disk ({{$name}}) is broken: `sudo {{reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" .Labels.replace}}`, where NEW is the new disk.{{else}}Replace the disk ({{$name}}): `sudo {{reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" .Labels.replace}}`, where NEW is the new disk. If only a cable was loose: `sudo zpool {{if match "faulted|degraded" .Labels.state}}clear{{else}}online{{end}} {{$pool}} {{.Labels.guid}}`.{{end}}{{else}}See which disk failed and why: `sudo zpool status {{$pool}}`. Replace it: `sudo zpool replace {{$pool}} OLD NEW`. If a resilver is running, let it finish.{{end}}
+            $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{$pool:=$labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}{{range $first}}{{$next:=query (printf `zfs_disk_next_step_info{%s,vdev=%q}` $p .Labels.vdev)}}{{if $next}}{{(first $next).Labels.action}}{{else if eq $step "wait"}}Let the resilver finish, and pull no disk until then. Its progress: `sudo zpool status {{$pool}}`.{{else if eq $step "reconnect"}}Check cable and power of the disk ({{$name}}), then run `sudo zpool clear {{$pool}}`. A new disk cannot be filled without it.{{else if eq $step "online"}}Run `sudo zpool online {{$pool}} {{.Labels.guid}}`. If the disk ({{$name}}) is broken: `sudo {{reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" .Labels.replace}}`, where NEW is the new disk.{{else}}Replace the disk ({{$name}}): `sudo {{reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" .Labels.replace}}`, where NEW is the new disk. If only a cable was loose: `sudo zpool {{if match "faulted|degraded" .Labels.state}}clear{{else}}online{{end}} {{$pool}} {{.Labels.guid}}`.{{end}}{{else}}See which disk failed and why: `sudo zpool status {{$pool}}`. Replace it: `sudo zpool replace {{$pool}} OLD NEW`. If a resilver is running, let it finish.{{end}}
           condition: zfs_vdev_redundancy_remaining <= 0
           description: |-
-            {{$below:=print $labels.vdev "/.*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$repairs:=query (printf `sort(zfs_disk_info{%s}*on(vdev)group_left(step,state)topk by(vdev)(1,zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}If one more disk of the same vdev fails, all data on {{$labels.pool}} is lost.{{range
-            $at, $disk:=$repairs}}{{if and (lt $at 4) (ne .Labels.state "online")}}{{$new:=or $at (match "wait|check" .Labels.step)}} {{if $new}}{{if $at}}Next{{else}}Disk{{end}}: {{.Labels.name}}{{else}}The {{if gt (len $repairs) 1}}most urgent {{end}}disk{{end}} is {{if eq .Labels.step "import"}}renamed{{else}}{{reReplaceAll "removed|cant_open|closed" "gone" .Labels.state}}{{end}}{{if eq .Labels.step "spared"}}, a spare has its data{{end}}{{if $new}} ({{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}){{else}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}} ({{with $disk.Labels.model}}{{.}}, {{end}}{{reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value)}}B){{end}}{{end}}.{{end}}{{end}}
+            {{$below:=print $labels.vdev "/.*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$repairs:=query (printf `sort(zfs_disk_info{%s}*on(vdev)group_left(step,state)topk by(vdev)(1,zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{if
+            query (printf `zfs_disk_repair_order{%s,step="newer"}` $p)}}{{$labels.pool}} was imported from disks that had left it earlier. It lacks all that was written after they left.{{else}}If one more disk of the same vdev fails, all data on {{$labels.pool}} is lost.{{end}}{{range $at, $disk:=$repairs}}{{if and (lt $at 4) (ne .Labels.state "online")}}{{$new:=or $at (match "wait|check" .Labels.step)}} {{if $new}}{{if $at}}Next{{else}}Disk{{end}}: {{.Labels.name}}{{else}}The {{if gt (len $repairs) 1}}most urgent {{end}}disk{{end}} is {{if eq .Labels.step "import"}}renamed{{else}}{{reReplaceAll "removed|cant_open|closed" "gone" .Labels.state}}{{end}}{{if eq .Labels.step "spared"}}, a spare has its data{{end}}{{if $new}} ({{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}){{else}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}} ({{with $disk.Labels.model}}{{.}}, {{end}}{{reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value)}}B){{end}}{{end}}.{{end}}{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsRedundancyExhausted",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -5579,7 +5594,7 @@ spec:
             $at, $disk:=query (printf `zfs_vdev_info{%s,type=~"disk|file",vdev=~%q}and on(vdev)(zfs_vdev_damaged{%s}==1 or zfs_vdev_state{%s,state="degraded"}==1)` $p $below $p $p)|sortByLabel "guid"}}{{if $at}} {{end}}{{.Labels.guid}}{{end}}
           summary: |-
             {{$below:=print $labels.vdev "/.*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$repairs:=query (printf `sort(zfs_disk_info{%s}*on(vdev)group_left(step,state)topk by(vdev)(1,zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$first:=$repairs}}{{$step:=""}}{{$name:=""}}{{with
-            $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{stripPort $labels.instance}}: pool {{$labels.pool}}{{if query (printf `zfs_pool_state{%s,state="degraded"}==1` $p)}} DEGRADED,{{end}} can lose 0 more disks. {{if eq $step "replace"}}Replace {{$name}} now{{else if eq $step "check"}}Replace no disk yet, check controller and cables{{else if eq $step "online"}}Bring {{$name}} online now{{else if eq $step "import"}}Disk ({{$name}}) has a new name{{else if eq $step "reconnect"}}Reconnect {{$name}} now{{else if or (eq $step "wait") (query (printf `zfs_pool_condition{%s,condition=~"resilvering|rebuilding"}==1` $p))}}Resilvering{{range query (printf `ceil(zfs_scan_remaining_seconds{%s,function="resilver"}/60)<100` $p)}}, {{.Value}} min left{{end}}{{range query (printf `ceil((zfs_scan_remaining_seconds{%s,function="resilver"}>5940)/3600)` $p)}}, {{.Value}} h left{{end}}{{else}}See sudo zpool status {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}{{end}}
+            $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{stripPort $labels.instance}}: pool {{$labels.pool}}{{if eq $step "newer"}} went back to an older state. Do not connect the newer disk ({{$name}}){{else}}{{if query (printf `zfs_pool_state{%s,state="degraded"}==1` $p)}} DEGRADED,{{end}} can lose 0 more disks. {{if eq $step "replace"}}Replace {{$name}} now{{else if eq $step "check"}}Replace no disk yet, check controller and cables{{else if eq $step "online"}}Bring {{$name}} online now{{else if eq $step "import"}}Disk ({{$name}}) has a new name{{else if eq $step "reconnect"}}Reconnect {{$name}} now{{else if eq $step "leave"}}Do not connect {{$name}} yet{{else if or (eq $step "wait") (query (printf `zfs_pool_condition{%s,condition=~"resilvering|rebuilding"}==1` $p))}}Resilvering{{range query (printf `ceil(zfs_scan_remaining_seconds{%s,function="resilver"}/60)<100` $p)}}, {{.Value}} min left{{end}}{{range query (printf `ceil((zfs_scan_remaining_seconds{%s,function="resilver"}>5940)/3600)` $p)}}, {{.Value}} h left{{end}}{{else}}See sudo zpool status {{$labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}{{end}}{{end}}
         expr: gjallarhorn:alert:value{alertname="ZfsRedundancyExhausted"}
         labels:
           alert_group: ""
@@ -5589,11 +5604,11 @@ spec:
         annotations:
           action: |-
             {{$below:=".*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$repairs:=query (printf `sort(zfs_disk_info{%s}*on(vdev)group_left(step,state)topk by(vdev)(1,zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$first:=$repairs}}{{$step:=""}}{{$name:=""}}{{with
-            $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{$pool:=reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}{{range $first}}{{$next:=query (printf `zfs_disk_next_step_info{%s,vdev=%q}` $p .Labels.vdev)}}{{if $next}}{{(first $next).Labels.action}}{{else if eq $step "wait"}}Let the resilver finish, and pull no disk until then. Its progress: `sudo zpool status {{$pool}}`.{{else if eq $step "reconnect"}}Check cable and power of the disk ({{$name}}), then run `sudo zpool clear {{$pool}}`. A new disk cannot be filled without it.{{else if eq $step "online"}}Run `sudo zpool online {{$pool}} {{.Labels.guid}}`. If the disk ({{$name}}) is broken: `sudo {{reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" .Labels.replace}}`, where NEW is the new disk.{{else}}Replace the disk ({{$name}}): `sudo {{reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" .Labels.replace}}`, where NEW is the new disk. If only a cable was loose: `sudo zpool {{if match "faulted|degraded" .Labels.state}}clear{{else}}online{{end}} {{$pool}} {{.Labels.guid}}`.{{end}}{{else}}See which disk failed and why: `sudo zpool status {{$pool}}`. Replace it: `sudo zpool replace {{$pool}} OLD NEW`. If a resilver is running, let it finish.{{end}}
+            $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{$pool:=$labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}{{range $first}}{{$next:=query (printf `zfs_disk_next_step_info{%s,vdev=%q}` $p .Labels.vdev)}}{{if $next}}{{(first $next).Labels.action}}{{else if eq $step "wait"}}Let the resilver finish, and pull no disk until then. Its progress: `sudo zpool status {{$pool}}`.{{else if eq $step "reconnect"}}Check cable and power of the disk ({{$name}}), then run `sudo zpool clear {{$pool}}`. A new disk cannot be filled without it.{{else if eq $step "online"}}Run `sudo zpool online {{$pool}} {{.Labels.guid}}`. If the disk ({{$name}}) is broken: `sudo {{reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" .Labels.replace}}`, where NEW is the new disk.{{else}}Replace the disk ({{$name}}): `sudo {{reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" .Labels.replace}}`, where NEW is the new disk. If only a cable was loose: `sudo zpool {{if match "faulted|degraded" .Labels.state}}clear{{else}}online{{end}} {{$pool}} {{.Labels.guid}}`.{{end}}{{else}}See which disk failed and why: `sudo zpool status {{$pool}}`. Replace it: `sudo zpool replace {{$pool}} OLD NEW`. If a resilver is running, let it finish.{{end}}
           condition: zfs_pool_state{state="degraded"} == 1
           description: |-
-            {{$below:=".*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$repairs:=query (printf `sort(zfs_disk_info{%s}*on(vdev)group_left(step,state)topk by(vdev)(1,zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$labels.pool}} {{if
-            query (printf `zfs_pool_failed_disks{%s}and on()zfs_pool_state{%s,state="degraded"}==0` $p $p)}}still serves all its data. ZFS calls the disk ONLINE, but threw it out earlier or in another pool.{{else}}is DEGRADED, but still serves all its data.{{end}}{{range $at, $disk:=$repairs}}{{if and (lt $at 4) (ne .Labels.state "online")}}{{$new:=or $at (match "wait|check" .Labels.step)}} {{if $new}}{{if $at}}Next{{else}}Disk{{end}}: {{.Labels.name}}{{else}}The {{if gt (len $repairs) 1}}most urgent {{end}}disk{{end}} is {{if eq .Labels.step "import"}}renamed{{else}}{{reReplaceAll "removed|cant_open|closed" "gone" .Labels.state}}{{end}}{{if eq .Labels.step "spared"}}, a spare has its data{{end}}{{if $new}} ({{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}){{else}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}} ({{with $disk.Labels.model}}{{.}}, {{end}}{{reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value)}}B){{end}}{{end}}.{{end}}{{end}}
+            {{$below:=".*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$repairs:=query (printf `sort(zfs_disk_info{%s}*on(vdev)group_left(step,state)topk by(vdev)(1,zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{if
+            query (printf `zfs_disk_repair_order{%s,step="newer"}` $p)}}{{$labels.pool}} was imported from disks that had left it earlier. It lacks all that was written after they left.{{else}}{{$labels.pool}} {{if query (printf `zfs_pool_failed_disks{%s}and on()zfs_pool_state{%s,state="degraded"}==0` $p $p)}}still serves all its data. ZFS calls the disk ONLINE, but threw it out earlier or in another pool.{{else}}is DEGRADED, but still serves all its data.{{end}}{{end}}{{range $at, $disk:=$repairs}}{{if and (lt $at 4) (ne .Labels.state "online")}}{{$new:=or $at (match "wait|check" .Labels.step)}} {{if $new}}{{if $at}}Next{{else}}Disk{{end}}: {{.Labels.name}}{{else}}The {{if gt (len $repairs) 1}}most urgent {{end}}disk{{end}} is {{if eq .Labels.step "import"}}renamed{{else}}{{reReplaceAll "removed|cant_open|closed" "gone" .Labels.state}}{{end}}{{if eq .Labels.step "spared"}}, a spare has its data{{end}}{{if $new}} ({{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}){{else}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}} ({{with $disk.Labels.model}}{{.}}, {{end}}{{reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value)}}B){{end}}{{end}}.{{end}}{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolDegraded",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -5610,7 +5625,7 @@ spec:
             $at, $disk:=query (printf `zfs_vdev_info{%s,type=~"disk|file",vdev=~%q}and on(vdev)(zfs_vdev_damaged{%s}==1 or zfs_vdev_state{%s,state="degraded"}==1)` $p $below $p $p)|sortByLabel "guid"}}{{if $at}} {{end}}{{.Labels.guid}}{{end}}
           summary: |-
             {{$below:=".*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$repairs:=query (printf `sort(zfs_disk_info{%s}*on(vdev)group_left(step,state)topk by(vdev)(1,zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$first:=$repairs}}{{$step:=""}}{{$name:=""}}{{with
-            $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{$lost:=query (printf `zfs_vdev_damaged{%s}==1 unless on(vdev)zfs_vdev_info{%s,class="log"}` $p $p)}}{{$log:=query (printf `zfs_vdev_damaged{%s}==1` $p)}}{{$spare:=query (printf `zfs_pool_spares{%s,state="inuse"}>0` $p)}}{{$alone:=false}}{{if eq (len $repairs) 1}}{{$alone = and (ne $step "check") (ne (first $repairs).Labels.state "online")}}{{end}}{{stripPort $labels.instance}}: pool {{$labels.pool}}{{if gt (len $lost) 1}} lost {{len $lost}} disks{{$alone = false}}{{else if $lost}} lost a disk{{else if $log}} lost a log device{{else if $alone}} has a disk with {{range query (printf `sum(zfs_vdev_errors_total{%s,vdev=%q,type=~"read|write|checksum"})>1` $p (first $repairs).Labels.vdev)}}{{.Value}} {{end}}errors{{else if query (printf `zfs_pool_failed_disks{%s}and on()zfs_pool_state{%s,state="degraded"}==0` $p $p)}} uses a failed disk{{$alone = and (ne $step "check") (eq (len $repairs) 1)}}{{else}} DEGRADED{{end}}{{if $alone}} ({{$name}}){{end}}{{range query (printf `zfs_pool_redundancy_remaining{%s}>=0` $p)}}, can lose {{.Value}} more{{end}}. {{if eq $step "replace"}}Replace {{if $alone}}it{{else}}{{$name}} first{{end}}{{else if eq $step "check"}}Replace no disk yet, check controller and cables{{else if eq $step "online"}}Bring {{if $alone}}it{{else}}{{$name}}{{end}} online{{else if eq $step "import"}}{{if $alone}}It{{else}}One{{end}} has a new name{{else if or (eq $step "wait") (query (printf `zfs_pool_condition{%s,condition=~"resilvering|rebuilding"}==1` $p))}}{{if $spare}}Spare is resilvering{{else}}Resilvering{{end}}{{range query (printf `ceil(zfs_scan_remaining_seconds{%s,function="resilver"}/60)<100` $p)}}, {{.Value}} min left{{end}}{{range query (printf `ceil((zfs_scan_remaining_seconds{%s,function="resilver"}>5940)/3600)` $p)}}, {{.Value}} h left{{end}}{{else if $spare}}A spare has taken over{{else}}See sudo zpool status {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}{{end}}
+            $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{$lost:=query (printf `zfs_vdev_damaged{%s}==1 unless on(vdev)zfs_vdev_info{%s,class="log"}` $p $p)}}{{$log:=query (printf `zfs_vdev_damaged{%s}==1` $p)}}{{$spare:=query (printf `zfs_pool_spares{%s,state="inuse"}>0` $p)}}{{$alone:=false}}{{if eq (len $repairs) 1}}{{$alone = and (ne $step "check") (ne (first $repairs).Labels.state "online")}}{{end}}{{stripPort $labels.instance}}: pool {{$labels.pool}}{{if eq $step "newer"}} went back to an older state. Do not connect the newer disk ({{$name}}){{else}}{{if gt (len $lost) 1}} lost {{len $lost}} disks{{$alone = false}}{{else if $lost}} lost a disk{{else if $log}} lost a log device{{else if $alone}} has a disk with {{range query (printf `sum(zfs_vdev_errors_total{%s,vdev=%q,type=~"read|write|checksum"})>1` $p (first $repairs).Labels.vdev)}}{{.Value}} {{end}}errors{{else if query (printf `zfs_pool_failed_disks{%s}and on()zfs_pool_state{%s,state="degraded"}==0` $p $p)}} uses a failed disk{{$alone = and (ne $step "check") (eq (len $repairs) 1)}}{{else}} DEGRADED{{end}}{{if $alone}} ({{$name}}){{end}}{{range query (printf `zfs_pool_redundancy_remaining{%s}>=0` $p)}}, can lose {{.Value}} more{{end}}. {{if eq $step "replace"}}Replace {{if $alone}}it{{else}}{{$name}} first{{end}}{{else if eq $step "check"}}Replace no disk yet, check controller and cables{{else if eq $step "online"}}Bring {{if $alone}}it{{else}}{{$name}}{{end}} online{{else if eq $step "import"}}{{if $alone}}It{{else}}One{{end}} has a new name{{else if eq $step "leave"}}Do not connect {{if $alone}}it{{else}}{{$name}}{{end}} yet{{else if or (eq $step "wait") (query (printf `zfs_pool_condition{%s,condition=~"resilvering|rebuilding"}==1` $p))}}{{if $spare}}Spare is resilvering{{else}}Resilvering{{end}}{{range query (printf `ceil(zfs_scan_remaining_seconds{%s,function="resilver"}/60)<100` $p)}}, {{.Value}} min left{{end}}{{range query (printf `ceil((zfs_scan_remaining_seconds{%s,function="resilver"}>5940)/3600)` $p)}}, {{.Value}} h left{{end}}{{else if $spare}}A spare has taken over{{else}}See sudo zpool status {{$labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}{{end}}{{end}}
         expr: |
           gjallarhorn:alert:value{alertname="ZfsPoolDegraded"}and gjallarhorn:alert:lasted>=15
         labels:
@@ -5621,7 +5636,7 @@ spec:
         annotations:
           action: |-
             {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{if
-            query (printf `gjallarhorn:alert:value{%s,alertname="ZfsErrorsOnMostDisks"}` $p)}}Most disks have errors: replace none yet, and check controller, cables, power supply and memory first. {{end}}List the files: `sudo zpool status -v {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`. Then follow the runbook: restore each from a backup, destroy the snapshots on the list, scrub and clear.
+            query (printf `gjallarhorn:alert:value{%s,alertname="ZfsErrorsOnMostDisks"}` $p)}}Most disks have errors: replace none yet, and check controller, cables, power supply and memory first. {{end}}List the files: `sudo zpool status -v {{$labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}`. Then follow the runbook: restore each from a backup, destroy the snapshots on the list, scrub and clear.
           condition: zfs_pool_data_errors > 0
           description: ZFS found data on {{$labels.pool}} that it could not repair from
             any copy. Reading it returns an error. All other data is fine.
@@ -5643,8 +5658,11 @@ spec:
         annotations:
           action: 'Most disks of the pool have errors, so replace none yet. Check what they
             share: controller, cables, power supply and memory (`sudo dmesg -T | tail -50`).
-            Then run `sudo zpool clear {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}}`
-            and `sudo zpool scrub {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}}`.'
+            Then run `sudo zpool clear {{$labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]|
+            {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*"
+            "''$0''"}}` and `sudo zpool scrub {{$labels.pool | reReplaceAll "(?s)^(-.*|.*([^
+            -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*"
+            "''$0''"}}`.'
           condition: count by (job, instance, pool) (sum without (type) (zfs_vdev_errors_total)
             > 0) >= 3
           description: Disks seldom fail together. A new disk would get the same errors,
@@ -5666,7 +5684,7 @@ spec:
         annotations:
           action: |-
             {{range
-            printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{if query (printf `gjallarhorn:alert:value{%s,alertname="ZfsErrorsOnMostDisks"}` $p)}}Most disks of the pool have errors, so replace none yet. Check what they share: controller, cables, power supply and memory (`sudo dmesg -T | tail -50`). Then run `sudo zpool clear {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}` and `sudo zpool scrub {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`.{{else}}Find the cause: `sudo smartctl -iHA {{$path:="DISK"}}{{range $info}}{{if and .Labels.device .Labels.slot}}{{$path = print "/dev/disk/by-path/" .Labels.slot}}{{end}}{{end}}{{$path}}`. If it was a cable: `sudo zpool clear {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}` and `sudo zpool scrub {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`. If it is the disk{{range $info}} ({{.Labels.name}}){{end}}: {{range $info}}{{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`sudo {{reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" .Labels.replace}}`, where NEW is the new disk{{end}}{{else}}`sudo zpool replace {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}} OLD NEW`{{end}}.{{end}}
+            printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{if query (printf `gjallarhorn:alert:value{%s,alertname="ZfsErrorsOnMostDisks"}` $p)}}Most disks of the pool have errors, so replace none yet. Check what they share: controller, cables, power supply and memory (`sudo dmesg -T | tail -50`). Then run `sudo zpool clear {{$labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}` and `sudo zpool scrub {{$labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}`.{{else}}Find the cause: `sudo smartctl -iHA {{$path:="DISK"}}{{range $info}}{{if and .Labels.device .Labels.slot}}{{$path = print "/dev/disk/by-path/" .Labels.slot}}{{end}}{{end}}{{$path | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}`. If it was a cable: `sudo zpool clear {{$labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}` and `sudo zpool scrub {{$labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}`. If it is the disk{{range $info}} ({{.Labels.name}}){{end}}: {{range $info}}{{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`sudo {{reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" .Labels.replace}}`, where NEW is the new disk{{end}}{{else}}`sudo zpool replace {{$labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}} OLD NEW`{{end}}.{{end}}
           condition: zfs_vdev_errors_total{type=~"read|write|checksum"} > 0
           description: |-
             {{range
@@ -5695,9 +5713,10 @@ spec:
           severity: warning
       - alert: ZfsDiskDropped
         annotations:
-          action: Look for the cause in `sudo dmesg -T`. Then `sudo zpool scrub {{reReplaceAll
-            "^(.* .*)$" "'$1'" $labels.pool}}` ends this alert, also if you pulled the disk
-            yourself.
+          action: Look for the cause in `sudo dmesg -T`. Then `sudo zpool scrub {{$labels.pool
+            | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'"
+            "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}` ends this alert, also if you
+            pulled the disk yourself.
           condition: zfs_disk_drops > 0
           description: A bad cable, weak power or a dying disk will drop it again.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDiskDropped",alert_id=%q})`
@@ -5718,7 +5737,7 @@ spec:
         annotations:
           action: |-
             {{range
-            printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}Find the cause: `sudo smartctl -iHA {{$path:="DISK"}}{{range $info}}{{if and .Labels.device .Labels.slot}}{{$path = print "/dev/disk/by-path/" .Labels.slot}}{{end}}{{end}}{{$path}}` and `sudo dmesg -T | tail -50`. If it is the disk{{range $info}} ({{.Labels.name}}){{end}}, replace it before it fails: {{range $info}}{{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`sudo {{reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" .Labels.replace}}`, where NEW is the new disk{{end}}{{else}}`sudo zpool replace {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}} OLD NEW`{{end}}.
+            printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}Find the cause: `sudo smartctl -iHA {{$path:="DISK"}}{{range $info}}{{if and .Labels.device .Labels.slot}}{{$path = print "/dev/disk/by-path/" .Labels.slot}}{{end}}{{end}}{{$path | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}` and `sudo dmesg -T | tail -50`. If it is the disk{{range $info}} ({{.Labels.name}}){{end}}, replace it before it fails: {{range $info}}{{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`sudo {{reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" .Labels.replace}}`, where NEW is the new disk{{end}}{{else}}`sudo zpool replace {{$labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}} OLD NEW`{{end}}.
           condition: increase(zfs_vdev_slow_ios_total[1h]) > 0
           description: |-
             {{range
@@ -5749,7 +5768,7 @@ spec:
         annotations:
           action: |-
             {{range
-            printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}Check the cable of the disk ({{.Labels.name}}). If it does not come back: {{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`sudo {{reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" .Labels.replace}}`, where NEW is the new disk{{end}}.{{else}}See what is wrong with it: `sudo zpool status {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`. The runbook says how to replace it.{{end}}
+            printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}Check the cable of the disk ({{.Labels.name}}). If it does not come back: {{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`sudo {{reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" .Labels.replace}}`, where NEW is the new disk{{end}}.{{else}}See what is wrong with it: `sudo zpool status {{$labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}`. The runbook says how to replace it.{{end}}
           condition: zfs_vdev_state{state!="online"} == 1 and on (vdev) zfs_vdev_info{class=~"spare|cache"}
           description: |-
             {{range
@@ -5780,7 +5799,7 @@ spec:
         annotations:
           action: |-
             {{$holder:=""}}{{with
-            query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}}{{$holder = (first .).Labels.holder}}{{end}}{{$set:=$labels.pool}}{{range query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}}{{if eq .Labels.holder "snapshots"}}{{$set = .Labels.dataset}}{{end}}{{end}}{{$set = reReplaceAll "^(.* .*)$" "'$1'" $set}}{{if eq $holder "reservations"}}Delete nothing, and make a reservation smaller. List them: `sudo zfs get -r reservation,refreservation {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`{{else}}Delete or move files that you do not need. Their space is free only when their snapshots are gone too. List them: `sudo zfs list -t snapshot {{$set}}`. The runbook says which must stay, and how to destroy the others{{end}}.
+            query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}}{{$holder = (first .).Labels.holder}}{{end}}{{$set:=$labels.pool}}{{range query (printf `sort_desc(zfs_pool_held_bytes{instance=%q,pool=%q})` $labels.instance $labels.pool)}}{{if eq .Labels.holder "snapshots"}}{{$set = .Labels.dataset}}{{end}}{{end}}{{$set = $set | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}{{if eq $holder "reservations"}}Delete nothing, and make a reservation smaller. List them: `sudo zfs get -r reservation,refreservation {{$labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}`{{else}}Delete or move files that you do not need. Their space is free only when their snapshots are gone too. List them: `sudo zfs list -t snapshot {{$set}}`. The runbook says which must stay, and how to destroy the others{{end}}.
           condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 95
           description: |-
             The pool is full, or will be within 12 hours at this rate. Then every write fails with "no space left on device".{{range
