@@ -15,6 +15,9 @@ use gjallarhorn_service::http::WebConfig;
 
 /// The largest answer. A status lists every open group, and the router stays below this in memory.
 const ANSWER_BYTES: usize = 64 * 1024 * 1024;
+/// Why a router without a token refuses a command.
+pub(crate) const NO_KEY: &str = "the running router refuses this; run it with sudo, and with the router's configuration. \
+     A changed `state_dir` needs a restart: stop the router, and move all files of the old directory first";
 
 /// The URL of the router on this machine, and a client for it. With TLS, the client accepts only
 /// the certificate that the router uses.
@@ -56,11 +59,7 @@ pub async fn answer(
     let (status, answer) = request(web_config, config, method, path).await?;
     match status {
         200 => Ok(answer),
-        401 if !config.endpoint.has_secret() => {
-            bail!(
-                "the running router refuses this; run it with sudo, and with the router's configuration"
-            )
-        }
+        401 if !config.endpoint.has_secret() => bail!(NO_KEY),
         401 => bail!("the running router refuses the token of this configuration; reload it"),
         404 => bail!("the running router is older than this program; restart it"),
         _ => bail!("{}", answer.trim_end()),

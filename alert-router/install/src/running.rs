@@ -130,6 +130,8 @@ fn reload_and_wait(options: &Options) -> Result<()> {
     let unreached = match asked {
         Ok((200, _)) => None,
         Ok((500, why)) => bail!("{}", why.trim_end()),
+        // Without a token, the key in the state directory shows who asks.
+        Ok((401, _)) if !config.endpoint.has_secret() => Some(anyhow::anyhow!(local::NO_KEY)),
         Ok((status, _)) => Some(anyhow::anyhow!("the router answers with status {status}")),
         Err(error) => Some(error),
     };

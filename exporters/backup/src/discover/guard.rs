@@ -7,6 +7,8 @@ use std::collections::BTreeSet;
 use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
 
+use gjallarhorn_host::mounts::Mount;
+
 use super::parse::wrapper::has;
 
 /// The file that marks a source.
@@ -15,6 +17,17 @@ const MARKER: &str = ".mounted";
 const UNKNOWN: &str = "SOURCE";
 /// A shell, cron or systemd would change these in a path between double quotes.
 const SPECIAL: [char; 6] = ['"', '\'', '\\', '`', '$', '%'];
+/// The file systems that have a person's data, but no device in `/dev`.
+const WITHOUT_DEVICE: &str = "zfs nfs nfs4 cifs smb3 fuse.mergerfs fuse.sshfs";
+/// Below these folders, mounts come and go with containers and snaps.
+const OF_PROGRAMS: [&str; 6] = [
+    "/run",
+    "/snap",
+    "/var/lib/containerd",
+    "/var/lib/docker",
+    "/var/lib/kubelet",
+    "/var/snap",
+];
 /// The long options of rsync(1) that take the next word as their value.
 const VALUED: &str = "address backup-dir block-size bwlimit checksum-choice chmod chown compare-dest compress-choice \
                       compress-level contimeout copy-as copy-dest debug exclude exclude-from files-from filter groupmap \
@@ -72,6 +85,35 @@ pub(super) fn folder(source: &str) -> Option<String> {
     let folder = PathBuf::from_iter(Path::new(source).iter().take_while(is_fixed));
     let folder = folder.display().to_string();
     (!folder.contains(SPECIAL) && !folder.contains(char::is_control)).then_some(folder)
+}
+
+/// Whether a command leaves out the file systems that are mounted below its sources.
+pub(super) fn stays_on_one_file_system(arguments: &[String]) -> bool {
+    let has_x = |word: &str| {
+        let letters = word.strip_prefix('-').unwrap_or_default();
+        let mut flags = letters
+            .chars()
+            .take_while(|letter| *letter != '-' && !VALUED_LETTERS.contains(letter));
+        flags.any(|letter| letter == 'x')
+    };
+    arguments
+        .iter()
+        .any(|word| word == "--one-file-system" || has_x(word))
+}
+
+/// The folders to mark for the disks, datasets and shares that are mounted below a source. Each of
+/// them can be missing while the source has its marker.
+pub(super) fn mounted_below(source: &str, mounts: &[Mount]) -> Vec<Option<String>> {
+    let has_data = |mount: &&Mount| {
+        let is_disk = mount.source.starts_with("/dev/") && mount.kind != "squashfs";
+        let is_of_program = OF_PROGRAMS
+            .iter()
+            .any(|folder| Path::new(&mount.point).starts_with(folder));
+        (is_disk || has(WITHOUT_DEVICE, &mount.kind)) && !is_of_program
+    };
+    let points = mounts.iter().filter(has_data).map(|mount| &mount.point);
+    let below = points.filter(|point| Path::new(point).starts_with(source));
+    below.map(|point| folder(point)).collect()
 }
 
 /// The folders that must be mounted before a job may run.

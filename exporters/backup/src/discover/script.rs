@@ -268,18 +268,26 @@ impl<'r> Scripts<'r> {
         work.is_in_script |= place.is_in_script;
         for source in guard::mirrored(program, arguments) {
             let path = source.and_then(|source| place.path(source, variables));
-            self.guard(path.as_deref(), &mut work.guard);
+            self.guard(path.as_deref(), arguments, &mut work.guard);
         }
     }
 
-    /// Adds the folder of a source to a guard.
-    fn guard(&self, source: Option<&str>, guard: &mut Guard) {
+    /// Adds the folder of a source to a guard, and those that are mounted below it.
+    fn guard(&self, source: Option<&str>, arguments: &[String], guard: &mut Guard) {
         let folder = source.and_then(guard::folder);
         let entry = folder
             .as_ref()
             .and_then(|folder| self.root.entry(folder.trim_start_matches('/')).ok());
         match entry {
-            Some(Entry::Folder | Entry::Link(_)) => _ = guard.folders.insert(folder),
+            Some(Entry::Folder | Entry::Link(_)) => {
+                if let Some(folder) = &folder
+                    && !guard::stays_on_one_file_system(arguments)
+                {
+                    let mounts = self.root.mounts().unwrap_or_default();
+                    guard.folders.extend(guard::mounted_below(folder, &mounts));
+                }
+                guard.folders.insert(folder);
+            }
             // A single file that is missing deletes nothing.
             Some(Entry::File(_)) => {}
             // A word that names nothing here is on another host, or may be a password.

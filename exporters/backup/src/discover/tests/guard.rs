@@ -67,6 +67,36 @@ fn each_source_of_a_job_that_deletes_is_marked_first() {
 }
 
 #[test]
+fn a_disk_or_dataset_below_the_source_is_marked_too() {
+    let mounts = "1 0 8:1 / / rw - ext4 /dev/sda1 rw\n\
+                  2 1 0:40 / /srv/photos rw - zfs tank/photos rw\n\
+                  3 1 8:17 / /srv/My\\040Films rw - ext4 /dev/sdb1 rw\n\
+                  4 2 0:41 / /srv/photos/tmp rw - tmpfs tmpfs rw\n\
+                  5 1 8:33 / /srv2 rw - ext4 /dev/sdc1 rw\n";
+    let all = "/srv/.mounted \"/srv/My Films/.mounted\" /srv/photos/.mounted";
+    for (command, markers) in [
+        ("rsync -a --delete /srv/ nas:srv/", all),
+        ("rclone sync /srv b2:a", all),
+        ("rsync -ax --delete /srv/ nas:srv/", "/srv/.mounted"),
+        (
+            "rsync -a --delete --xattrs /srv/photos/ nas:a/",
+            "/srv/photos/.mounted",
+        ),
+    ] {
+        let line = format!("30 2 * * * root {command}\n");
+        let text = printed(&[("etc/crontab", &line), ("proc/1/mountinfo", mounts)]);
+        assert!(
+            text.contains(&format!("  sudo touch {markers}\n")),
+            "{command}: {text}"
+        );
+        assert!(
+            text.contains(&format!("'ls {markers} >/dev/null")),
+            "{command}: {text}"
+        );
+    }
+}
+
+#[test]
 fn a_job_that_deletes_nothing_gets_no_guard() {
     for command in [
         "rsync -a --delay-updates /srv/photos/ nas:photos/",

@@ -134,6 +134,12 @@ impl<'a> Case<'a> {
         } else {
             ""
         };
+        // A pool that was imported without the disk may have gone back, and the exporter's state with it.
+        let proviso = if disk.state == Some(VdevState::CantOpen) {
+            ", and the pool has your newest files"
+        } else {
+            ""
+        };
         let (first, otherwise) = match next {
             Next::Newer | Next::Leave => return self.warning(),
             Next::Wait => {
@@ -166,7 +172,7 @@ impl<'a> Case<'a> {
             ),
             Next::Replace | Next::Spared => (
                 format!("{spare}Replace the disk ({name}): {replace}."),
-                format!("If only a cable was loose: {}.", self.revival()),
+                format!("If only a cable was loose{proviso}: {}.", self.revival()),
             ),
         };
         let both = format!("{first} {otherwise}");
