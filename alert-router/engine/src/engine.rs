@@ -10,7 +10,7 @@ use crate::decision::Decision;
 use crate::event::{Event, Suppression};
 use crate::fault::{Fault, Part};
 use crate::names::{AlertKey, AttemptId, GroupId, TargetName};
-use crate::notification::{Notification, NotifiedGroup};
+use crate::notification::Notification;
 use crate::partner::{self, PartnerReport, PartnerView};
 use crate::plan::{self, Next};
 use crate::policy::Policy;
@@ -365,21 +365,10 @@ impl Engine {
         ))
     }
 
-    /// If a notification tells an end that is older than `late_after`, the time since which
-    /// Alertmanager must have been asked. The alert may fire again by now.
+    /// If a notification tells old news, the time since which Alertmanager must have been asked.
+    /// The alert may be silenced or over by now, or fire again.
     pub fn needs_comparison_since(&self, notification: &Notification) -> Option<Timestamp> {
-        let late_ms = i64::try_from(self.policy.late_after.as_millis()).ok()?;
-        let old_since = notification.at.shifted(-late_ms);
-        let old_end = |notified: &NotifiedGroup| {
-            let group = self.state.groups.get(&notified.group)?;
-            let is_old = group.ended_at()? <= old_since;
-            group
-                .episode
-                .closed_at
-                .filter(|_| is_old && !group.is_own())
-        };
-        let received_at = notification.groups.iter().filter_map(old_end).max()?;
-        Some(received_at.max(old_since))
+        plan::old_news::compare_since(&self.state, &self.policy, notification)
     }
 
     /// The alert whose graph belongs to a notification, if any.

@@ -42,6 +42,7 @@ mod memory;
 mod mistakes;
 mod monitoring_host;
 mod networks;
+mod old_news;
 mod ordinary_life;
 mod pi;
 mod plain_rules;

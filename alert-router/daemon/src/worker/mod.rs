@@ -227,7 +227,7 @@ impl<T: Transport> Worker<T> {
         }
     }
 
-    /// Whether a notification would tell a person of an old end, although the alert may fire again.
+    /// Whether a notification would tell a person old news, which may no longer be true.
     fn needs_comparison(&self, notification: &Notification) -> bool {
         let engine = self.shared.engine();
         let since = engine.needs_comparison_since(notification);

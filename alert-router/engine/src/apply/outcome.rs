@@ -47,6 +47,18 @@ impl State {
                     notified.revision.min(group.revisions.latest)
                 });
         }
+
+        // A message that has waited for the end of a silence must not show that silence.
+        for notified in &notification.groups {
+            let group = self.groups.get(&notified.group);
+            let suppression = group.and_then(|group| group.muting.suppression);
+            if notification.announces() && suppression.is_some_and(|one| !one.lasts(context.at)) {
+                self.update_group(context.policy, &notified.group, |group| {
+                    group.muting.suppression = None
+                });
+            }
+        }
+
         record_for_groups(
             context,
             notification,

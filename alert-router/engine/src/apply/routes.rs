@@ -51,9 +51,13 @@ impl Group {
         let mut unrouted: BTreeMap<TargetName, BTreeSet<u64>> = BTreeMap::new();
         let mut routes = Vec::new();
         for alert in &self.alerts {
-            // Without children, the root takes every alert.
-            if routes.is_empty() || !policy.routes.routes.is_empty() {
-                routes = policy.matching_routes(&alert.labels.to_labels());
+            if routes.is_empty() || policy.routes.tells_alerts_apart() {
+                let labels = alert.labels.to_labels();
+                routes = policy.matching_routes(&labels);
+                // The preview has a route of its own, which no `drop` reaches.
+                if policy.routes.can_drop() && policy.drops(&labels) {
+                    routes.clear();
+                }
             }
             for target in self.delivery_states.keys() {
                 if !routes.iter().any(|route| route.names(target)) {

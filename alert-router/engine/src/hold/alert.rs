@@ -116,8 +116,8 @@ impl<'a> Holds<'a> {
         }
     }
 
-    /// A group's reminder is due by its most severe alert. If that is held, a warning beside it must
-    /// not ring more often than it would alone.
+    /// A group's reminder is due by its most severe alert. If that is held, a warning beside it
+    /// must not ring more often than it would alone.
     fn reminder_due_since(&self, alert: &TrackedAlert) -> Timestamp {
         let group = self.to.group;
         let since = group

@@ -119,9 +119,9 @@ pub(crate) fn oldest_due(
         .min()
 }
 
-/// How long an end waits that the partner disputes. The alert may have fired again while this router
-/// was frozen. And without evidence, the Prometheus of either machine may have been cut off from an
-/// exporter.
+/// How long an end waits that the partner disputes. The alert may have fired again while this
+/// router was frozen. And without evidence, the Prometheus of either machine may have been cut off
+/// from an exporter.
 fn disputed_until(view: &PartnerView, Candidate { id, group, .. }: &Candidate<'_>) -> Timestamp {
     let can_be_disputed = !group.episode.open && !group.is_own() && view.targets.is_some();
     let closed_at = match group.episode.closed_at {

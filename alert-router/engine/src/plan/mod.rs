@@ -9,6 +9,7 @@ mod announcement;
 mod fallback;
 pub(crate) mod held;
 mod news;
+pub(crate) mod old_news;
 mod pending;
 pub(crate) mod retry;
 

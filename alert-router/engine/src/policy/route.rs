@@ -117,6 +117,12 @@ impl Route {
     pub(crate) fn can_drop(&self) -> bool {
         self.drop || self.routes.iter().any(Route::can_drop)
     }
+
+    /// Whether two alerts can take different routes below this one.
+    pub(crate) fn tells_alerts_apart(&self) -> bool {
+        let mut children = self.routes.iter();
+        children.any(|child| !child.matchers.is_empty() || child.tells_alerts_apart())
+    }
 }
 
 fn walk(

@@ -1,4 +1,5 @@
-//! The verdict on each pool, disk, backup, host, cluster, UPS and website. [`mod@house`] has them all.
+//! The verdict on each pool, disk, backup, host, cluster, UPS and website. [`mod@house`] has them
+//! all.
 //!
 //! No Rust code judges. `dashboards/source/verdicts.yml` does, for the router and for Grafana, and
 //! [`judged`] has its queries.

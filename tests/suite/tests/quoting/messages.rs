@@ -246,7 +246,6 @@ fn check(alerts: &[Alert]) -> Result<BTreeSet<String>> {
 
 /// Fails unless the commands of a first line, of a looked-up name and of a last branch were found.
 fn has_each_kind(commands: &BTreeSet<String>) -> Result<()> {
-    println!("{} commands with a name: {commands:#?}", commands.len());
     for known in [
         "systemctl status zq",
         "sudo zfs load-key zq",

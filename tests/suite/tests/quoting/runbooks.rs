@@ -107,9 +107,7 @@ fn check(router: &Router) -> Result<BTreeSet<String>> {
 
     let findings = shell::changed_names(&pairs)?.join("\n");
     ensure!(findings.is_empty(), "{findings}");
-    let commands = BTreeSet::from_iter(pairs.into_iter().map(|(ordinary, ..)| ordinary));
-    println!("{} pieces of code with a name", commands.len());
-    Ok(commands)
+    Ok(pairs.into_iter().map(|(ordinary, ..)| ordinary).collect())
 }
 
 #[test]

@@ -134,7 +134,8 @@ impl<'a> Case<'a> {
         } else {
             ""
         };
-        // A pool that was imported without the disk may have gone back, and the exporter's state with it.
+        // A pool that was imported without the disk may have gone back, and the exporter's state
+        // with it.
         let proviso = if disk.state == Some(VdevState::CantOpen) {
             ", and the pool has your newest files"
         } else {

@@ -1,6 +1,9 @@
 //! What must hold at each moment of an owner's days, and the examples that showed it did not.
 
-use gjallarhorn_engine::{Held, Notification, Severity, Why};
+use std::time::Duration;
+
+use gjallarhorn_engine::event::Event;
+use gjallarhorn_engine::{Held, Notification, Severity, Suppression, Why};
 use proptest::prelude::*;
 
 use super::House;
@@ -8,7 +11,7 @@ use super::steps::Step::{Acknowledge, Flap, Flip, Kill, Maintenance, Mute, Outag
 use super::steps::Step::{Reload, Silence, Unacknowledge, Unmute, Wait};
 use super::steps::{self, Routes, Step};
 use crate::model::histories::clock;
-use crate::support::{cases, discord};
+use crate::support::{World, cases, critical, discord, hook, policy};
 
 /// A firing alert as `status` and its page show it.
 struct Shown {
@@ -155,6 +158,20 @@ fn an_alert_that_is_silenced_at_night_rings_only_when_its_silence_ends() {
     let repaired = [Flip("tank"), Silence("tank", 600), Wait(5), Flip("tank")];
     let during_work = [&[Maintenance("tank", 3)][..], &repaired].concat();
     assert_eq!(sounds(12, &during_work), [""; 0]);
+}
+
+#[test]
+fn the_message_after_a_silence_that_has_run_out_does_not_show_it() {
+    let mut world = World::new(policy());
+    world.receive(hook("g", &[critical("tank")]));
+    let group = world.engine.reported_groups("am").remove(0).id;
+    let suppression = Some(Suppression::Silenced(
+        world.now.after(Duration::from_secs(60)),
+    ));
+    world.apply(&Event::Suppressed { group, suppression });
+
+    let sent = world.wait(60).deliver_next(&discord());
+    assert!(world.line(&sent).starts_with('🔴'), "{}", world.line(&sent));
 }
 
 #[test]

@@ -117,6 +117,14 @@ impl Life {
             };
             let must_stay_out = matches!(next, Next::Newer | Next::Leave);
             assert_eq!(action.contains("zpool"), !must_stay_out, "{action}");
+            // The state of a root pool goes back with it, so a missing disk may always be the
+            // newer.
+            if next == Next::Replace {
+                assert!(
+                    action.contains("has your newest files: `sudo zpool online"),
+                    "{action}"
+                );
+            }
             let (_, letter) = member.disk.vdev.split_once('/').unwrap();
             steps.push(format!("{letter} {}", next.word()));
         }
