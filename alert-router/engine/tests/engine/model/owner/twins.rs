@@ -77,6 +77,27 @@ proptest! {
         prop_assert_eq!(heard(&forward), heard(&backward), "{}\n\n{}", forward.text(), backward.text());
     }
 
+    /// A reminder or the morning comes between the two holds.
+    #[test]
+    fn a_hold_gives_the_same_sounds_before_a_maintenance_as_late_in_it(
+        hour in 0..24u64,
+        thing in prop::sample::select(vec!["tank", "photos", "docs", "root"]),
+        kind in 0..4usize,
+        between in between(),
+    ) {
+        use Step::{Acknowledge, Flip, Maintenance, Mute, Reload, Silence, Wait};
+        // Both silences end at the same time.
+        let hold = |minutes_left| {
+            [Acknowledge(thing), Mute(thing), Silence(thing, minutes_left), Reload(Routes::DropRoot)][kind]
+        };
+        let beginning = [Flip(thing), Wait(3)];
+        let maintenance = [&[Maintenance(thing, 600)][..], &between, &[Wait(500)]].concat();
+
+        let early = play(hour, &[&beginning[..], &[hold(800)], &maintenance].concat());
+        let late = play(hour, &[&beginning[..], &maintenance, &[hold(300)]].concat());
+        prop_assert_eq!(heard(&early), heard(&late), "{}\n\n{}", early.text(), late.text());
+    }
+
     #[test]
     fn a_kill_at_any_point_changes_no_sound(
         (hour, steps) in steps::history(),
