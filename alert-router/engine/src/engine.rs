@@ -119,6 +119,8 @@ pub struct ReportedAlert {
     /// The start that the sender last gave it. After a restart of Prometheus that is later than the
     /// one in the key.
     pub starts_at: Timestamp,
+    /// When its last firing arrived, by the router's clock.
+    pub fired_at: Timestamp,
     /// The `externalURL` of its webhook.
     pub origin: String,
     /// It was in an [`Event::Listed`].
@@ -424,6 +426,7 @@ impl Engine {
             reported.extend(group.firing().map(|alert| ReportedAlert {
                 key: alert.key.clone(),
                 starts_at: alert.senders_start(),
+                fired_at: alert.changed_at,
                 origin: group.origin.external_url.clone(),
                 was_listed: alert.was_listed,
                 is_lost: alert.is_lost(),

@@ -39,6 +39,8 @@ const TEST_RECEIVER: &str = "test";
 #[derive(Debug, Default)]
 pub(super) struct Sender {
     pub(super) name: String,
+    /// When Alertmanager was asked. Its answer says nothing about an alert that has arrived since.
+    pub(super) asked_at: Timestamp,
     pub(super) groups: Vec<ReportedGroup>,
     pub(super) alerts: Vec<ReportedAlert>,
     /// Its receivers that have sent to this router.
@@ -238,7 +240,12 @@ impl Lasting {
                     maybe_pending.push(key)
                 }
                 // Its end comes only at the next `group_interval`, and it must not ring before.
-                None if alert.is_held && alert.has_evidence => held_back.push(key),
+                None if alert.is_held
+                    && alert.fired_at < sender.asked_at
+                    && (alert.has_evidence || alert.was_listed) =>
+                {
+                    held_back.push(key)
+                }
                 None => missing.push(key),
             }
         }

@@ -20,6 +20,8 @@ struct House {
     /// The severity and the summary of each alert in Alertmanager, and when its data ended.
     alerts: BTreeMap<&'static str, (&'static str, String, Option<Timestamp>)>,
     is_discord_away: bool,
+    /// The alerts are those of another project, which have no evidence.
+    is_foreign: bool,
     /// The lines of the messages that have rung.
     rang: Vec<String>,
     /// The webhooks that the comparisons have made.
@@ -53,6 +55,7 @@ impl House {
             now: START,
             alerts: BTreeMap::new(),
             is_discord_away: false,
+            is_foreign: false,
             rang: Vec::new(),
             fetches: 0,
         }
@@ -62,11 +65,14 @@ impl House {
         let (severity, summary, last_seen) = &self.alerts[name];
         let (now, state) = (self.now, last_seen.map_or("fault", |_| "no_data"));
         let seen = last_seen.unwrap_or(now).secs();
-        let alert = json!({
+        let mut alert = json!({
             "fingerprint": name, "startsAt": "2026-01-05T02:10:00Z", "status": {"state": "active", "mutedBy": []},
             "labels": {"alertname": name, "severity": severity, "instance": "odin"},
             "annotations": {"summary": summary, "evidence": format!("{state} {} {seen} {name}", now.secs())},
         });
+        if self.is_foreign {
+            alert["annotations"] = json!({"summary": summary});
+        }
         json!({"labels": {"alertname": name}, "receiver": {"name": "router"}, "alerts": [alert]})
     }
 
@@ -123,15 +129,22 @@ impl House {
         }
     }
 
-    fn compare(&mut self) {
+    fn answer(&self) -> Answer {
         let groups = self.alerts.keys().map(|name| self.group(name)).collect();
-        let answer = Answer {
+        Answer {
             groups: serde_json::from_value(groups).unwrap(),
             ..Answer::default()
-        };
-        let senders = senders(&self.engine, &answer, self.now);
+        }
+    }
+
+    fn compare(&mut self) {
+        self.compare_with(&self.answer(), self.now);
+    }
+
+    fn compare_with(&mut self, answer: &Answer, asked_at: Timestamp) {
+        let senders = senders(&self.engine, answer, asked_at);
         let now = self.began + self.now.since(START);
-        let differences = self.comparison.compare(now, &senders, &answer);
+        let differences = self.comparison.compare(now, &senders, answer);
         for Differences {
             gone,
             listed,
@@ -263,9 +276,42 @@ fn under_a_cause_only_a_changed_text_is_fetched_and_seldom() {
     assert_eq!(house.fetches, 12);
 }
 
+/// The answer takes ten seconds if the other Alertmanager of a pair is dead.
+#[test]
+fn an_alert_that_arrives_while_alertmanager_is_asked_rings_at_once() {
+    let mut house = House::new();
+    house.fire("Watchdog", "none", "");
+    house.fire("Swap", "critical", "odin: swap is on");
+    house.pass(2);
+    house.rang.clear();
+
+    let (answer, asked_at) = (house.answer(), house.now);
+    house.now = house.now.after(Duration::from_secs(2));
+    house.fire("Pool", "critical", "odin: pool tank SUSPENDED");
+    house.now = house.now.after(Duration::from_secs(8));
+    house.compare_with(&answer, asked_at);
+
+    house.deliver();
+    assert_eq!(house.rang.len(), 1);
+}
+
+#[test]
+fn an_alert_of_another_project_that_ends_just_before_its_maintenance_ends_does_not_ring() {
+    let house = end_in_the_last_minute_of_a_maintenance(true);
+    assert_eq!(house.rang, [""; 0]);
+}
+
 #[test]
 fn an_alert_that_ends_just_before_its_maintenance_ends_has_no_message() {
+    let house = end_in_the_last_minute_of_a_maintenance(false);
+    assert_eq!(house.rang, [""; 0]);
+    assert_eq!(house.engine.next(&phone(), house.now), Next::Idle);
+    assert_eq!(house.engine.firing_groups(), []);
+}
+
+fn end_in_the_last_minute_of_a_maintenance(is_foreign: bool) -> House {
     let mut house = House::new();
+    house.is_foreign = is_foreign;
     let until = START.after(Duration::from_secs(150));
     let host = "odin".to_owned();
     house
@@ -290,7 +336,5 @@ fn an_alert_that_ends_just_before_its_maintenance_ends_has_no_message() {
     house.alerts.insert("Mains", ended);
     house.end("Mains");
     house.pass(10);
-    assert_eq!(house.rang, [""; 0]);
-    assert_eq!(house.engine.next(&phone(), house.now), Next::Idle);
-    assert_eq!(house.engine.firing_groups(), []);
+    house
 }

@@ -51,12 +51,12 @@ pub(crate) fn start(
             let pause = pause(&endpoint.shared.engine(), endpoint.shared.clock.now());
             // Whoever has asked waits until this is dropped.
             let _request = tokio::time::timeout(pause, requested.recv()).await;
+            let asked_at = endpoint.shared.clock.now();
             match alertmanagers.ask().await {
                 Ok(mut answer) => {
                     failed = false;
                     answer.follow_moves(&endpoint.shared.engine());
-                    let now = endpoint.shared.clock.now();
-                    let senders = senders(&endpoint.shared.engine(), &answer, now);
+                    let senders = senders(&endpoint.shared.engine(), &answer, asked_at);
                     let differences = lock(&comparison).compare(Instant::now(), &senders, &answer);
                     drop(answer);
                     for (sender, differences) in senders.iter().zip(differences) {
@@ -96,12 +96,12 @@ fn pause(engine: &Engine, now: Timestamp) -> Duration {
 
 /// What the engine knows of each sender. The default sender comes first, also if it has sent
 /// nothing.
-fn senders(engine: &Engine, answer: &Answer, now: Timestamp) -> Vec<Sender> {
+fn senders(engine: &Engine, answer: &Answer, asked_at: Timestamp) -> Vec<Sender> {
     let listed: Vec<_> = answer.alerts().map(Alert::firing).collect();
     let mut releases = BTreeMap::new();
     for group in engine.firing_groups() {
         if let Some(hold) = group.hold {
-            releases.insert(group.id, Release::of(hold.until, now));
+            releases.insert(group.id, Release::of(hold.until, asked_at));
         }
     }
 
@@ -111,6 +111,7 @@ fn senders(engine: &Engine, answer: &Answer, now: Timestamp) -> Vec<Sender> {
         .filter(|name| *name != DEFAULT_SENDER);
     let sender = |name: &str| Sender {
         name: name.to_owned(),
+        asked_at,
         groups: engine.reported_groups(name),
         alerts: engine.reported_alerts(name),
         receivers: engine.receivers(name),
@@ -127,7 +128,7 @@ fn senders(engine: &Engine, answer: &Answer, now: Timestamp) -> Vec<Sender> {
         with_new_subjects: engine.with_new_subjects(name, &listed),
         lacks_watchdog: engine
             .last_watchdog_at(name)
-            .is_none_or(|at| now.since(at) >= WATCHDOG_LATE),
+            .is_none_or(|at| asked_at.since(at) >= WATCHDOG_LATE),
         releases: releases.clone(),
     };
     std::iter::once(DEFAULT_SENDER)

@@ -61,6 +61,7 @@ impl Comparison {
         let listed = |key: &AlertKey| ReportedAlert {
             key: key.clone(),
             starts_at: Timestamp(i64::MAX),
+            fired_at: Timestamp::default(),
             origin: String::new(),
             was_listed: true,
             is_lost: false,
@@ -195,6 +196,7 @@ fn sender(name: &str, receiver: &str, alerts: &[(&str, &str)]) -> Sender {
     let alert = |(name, origin): &(&str, &str)| ReportedAlert {
         key: key(name),
         starts_at: START,
+        fired_at: Timestamp::default(),
         origin: (*origin).to_owned(),
         was_listed: false,
         is_lost: false,
