@@ -25,8 +25,10 @@ use crate::router_faults::Scene;
 /// The router asks its partner every two seconds. So many questions last a little over half a
 /// minute, in which it also asks Alertmanager and Prometheus once for the Watchdog alert.
 const QUESTIONS: usize = 20;
+pub(crate) const NO_SERIES: &str =
+    r#"{"status":"success","data":{"resultType":"vector","result":[]}}"#;
 
-type Requests = BTreeMap<&'static str, usize>;
+pub(crate) type Requests = BTreeMap<&'static str, usize>;
 
 /// A router without alerts, and the number of requests that each of its peers has got.
 struct Counted {
@@ -39,8 +41,7 @@ impl Counted {
     fn start() -> Result<Counted> {
         let requests = Arc::default();
         let alertmanager = serve("alertmanager", "[]", &requests)?;
-        let no_series = r#"{"status":"success","data":{"resultType":"vector","result":[]}}"#;
-        let prometheus = serve("prometheus", no_series, &requests)?;
+        let prometheus = serve("prometheus", NO_SERIES, &requests)?;
         let partner = serve("partner", "healthy", &requests)?;
         let heartbeat = serve("heartbeat", "OK", &requests)?;
 
@@ -87,7 +88,11 @@ impl Counted {
 }
 
 /// Starts a peer that answers each request with `body`, and returns its URL.
-fn serve(name: &'static str, body: &'static str, counts: &Arc<Mutex<Requests>>) -> Result<String> {
+pub(crate) fn serve(
+    name: &'static str,
+    body: &'static str,
+    counts: &Arc<Mutex<Requests>>,
+) -> Result<String> {
     let listener = TcpListener::bind("127.0.0.1:0")?;
     let url = format!("http://{}", listener.local_addr()?);
     let counts = counts.clone();

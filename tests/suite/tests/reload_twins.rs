@@ -3,12 +3,15 @@
 
 #![expect(
     clippy::disallowed_methods,
-    reason = "the test edits the router's files"
+    reason = "the test edits the router's files, and counts requests in real time"
 )]
 
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
+use std::sync::{Arc, Mutex};
+use std::thread;
+use std::time::Duration;
 
 use anyhow::{Context, Result, ensure};
 use gjallarhorn_rig::chain::{Router, Wiring};
@@ -16,13 +19,30 @@ use gjallarhorn_rig::discord::{Limits, Peer};
 use gjallarhorn_rig::http;
 use gjallarhorn_rig::place::free_port;
 use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, until};
+use gjallarhorn_service::lock;
 use serde_json::{Value, json};
+
+use crate::reload::{NO_SERIES, Requests, serve};
 
 /// A reload refuses another value of this key, so it has no twin.
 const NEEDS_RESTART: &str = "state_dir";
+/// The peers that count their requests, and what they answer. A file has their names as addresses.
+const PEERS: [(&str, &str); 7] = [
+    ("PROMETHEUS_A", NO_SERIES),
+    ("PROMETHEUS_B", NO_SERIES),
+    ("ALERTMANAGER_A", "[]"),
+    ("ALERTMANAGER_B", "[]"),
+    ("PARTNER_A", "healthy"),
+    ("PARTNER_B", "healthy"),
+    ("HEARTBEAT", "OK"),
+];
+/// The requests are counted for so long. A router asks its partner twice in this time.
+const COUNTED_FOR: Duration = Duration::from_secs(5);
+/// So many keys are played at the same time, because their routers mostly wait.
+const SIDE_BY_SIDE: usize = 6;
 
 /// Two values for each key. `DIR` stands for the router's folder, `PORT` and `SECOND` for its
-/// ports. Nothing listens on the ports 1 and 2 of this machine.
+/// ports. Nothing listens on port 1 of this machine.
 fn cases() -> Value {
     let discord = json!({"webhook_url_file": "DIR/webhook", "allow_http_loopback": true});
     let mail = |to: &str| {
@@ -41,9 +61,9 @@ fn cases() -> Value {
         "listen": [["127.0.0.1:PORT", "127.0.0.1:SECOND"], ["127.0.0.1:PORT", "127.0.0.2:SECOND"]],
         "external_url": ["http://router.lan", "http://other.lan"],
         "login": [false, true],
-        "prometheus": ["http://127.0.0.1:1", "http://127.0.0.1:2"],
+        "prometheus": ["PROMETHEUS_A", "PROMETHEUS_B"],
         "prometheus_access": access,
-        "alertmanagers": [["http://127.0.0.1:1"], ["http://127.0.0.1:2"]],
+        "alertmanagers": [["ALERTMANAGER_A"], ["ALERTMANAGER_B"]],
         "alertmanager_access": access,
         "endpoint": [
             {"bearer_token_files": ["DIR/token"], "max_body": "1MiB"},
@@ -63,10 +83,10 @@ fn cases() -> Value {
         "inhibit_rules": [rule("Old"), rule("Other")],
         "timing": [timing(20), timing(30)],
         "retention": [{"ledger": "30d"}, {"ledger": "40d"}],
-        "heartbeat": [{"url_file": "DIR/url"}, {"url_file": "DIR/url", "every": "1h"}],
+        "heartbeat": [{"url_file": "DIR/heartbeat"}, {"url_file": "DIR/heartbeat", "every": "1h"}],
         "partner": [
-            {"url": "http://127.0.0.1:1", "role": "witness"},
-            {"url": "http://127.0.0.2:2", "role": "witness"},
+            {"url": "PARTNER_A", "role": "witness"},
+            {"url": "PARTNER_B", "role": "witness"},
         ],
         "reactions": [true, false],
         "weekly_report": [["phone"], []],
@@ -81,6 +101,8 @@ fn base() -> Value {
         "endpoint": {"bearer_token_files": ["DIR/token"]},
         "discord": {"phone": {"webhook_url_file": "DIR/webhook", "allow_http_loopback": true}},
         "routes": {"targets": ["phone"]},
+        "prometheus": "PROMETHEUS_B",
+        "alertmanagers": ["ALERTMANAGER_B"],
         "timing": {"quiet_hours": "off", "settle": "0s"},
     })
 }
@@ -89,35 +111,51 @@ struct Twin {
     router: Router,
     phone: Peer,
     second_port: u16,
+    /// The name and the URL of each of [`PEERS`].
+    peers: Vec<(&'static str, String)>,
+    requests: Arc<Mutex<Requests>>,
 }
 
 impl Twin {
-    fn start() -> Result<Twin> {
+    fn start(file: &Value) -> Result<Twin> {
         let phone = Peer::start(Limits::brisk())?;
+        let (mut peers, requests) = (Vec::new(), Arc::default());
+        for (name, answer) in PEERS {
+            peers.push((name, serve(name, answer, &requests)?));
+        }
+
         let mut twin = Twin {
             router: Router::prepare(&Wiring::default().to_discord(&phone))?,
             phone,
             second_port: free_port()?,
+            peers,
+            requests,
         };
         for (name, secret) in [
             ("url", "http://127.0.0.1:1/topic"),
+            ("heartbeat", &twin.with_peers("HEARTBEAT")),
             ("slack", "xoxb-1-2-secret"),
             ("telegram", "123456789:AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA"),
         ] {
             fs::write(twin.router.config().with_file_name(name), secret)?;
         }
 
-        twin.write(&base())?;
+        twin.write(file)?;
         twin.router.start()?;
         twin.post("Old", "firing")?;
         Ok(twin)
     }
 
+    fn with_peers(&self, text: &str) -> String {
+        let fill = |text: String, (name, url): &(&str, String)| text.replace(name, url);
+        self.peers.iter().fold(text.to_owned(), fill)
+    }
+
     fn write(&self, file: &Value) -> Result<()> {
         let config = self.router.config();
         let folder = config.parent().context("no folder")?;
-        let text = file
-            .to_string()
+        let text = self
+            .with_peers(&file.to_string())
             .replace("DIR", &folder.display().to_string())
             .replace("PORT", &self.router.port.to_string())
             .replace("SECOND", &self.second_port.to_string());
@@ -144,7 +182,10 @@ impl Twin {
     /// are without their values, because a reload hands those over.
     fn shown(&self) -> Result<BTreeSet<String>> {
         let mut shown = BTreeSet::new();
-        let page = http::get(&self.router.url("/metrics"))?.text();
+        let mut page = http::get(&self.router.url("/metrics"))?.text();
+        for (name, url) in &self.peers {
+            page = page.replace(url.trim_start_matches("http://"), name);
+        }
         for line in page.lines().filter(|line| !line.starts_with('#')) {
             let (series, _) = line.rsplit_once(' ').context("no sample")?;
             let family = series.split('{').next().context("no name")?;
@@ -205,8 +246,12 @@ fn each_key_of_the_schema_has_a_case() -> Result<()> {
 
 /// Takes one router through the values of a key by reloads, and one by restarts.
 fn play(key: &str, values: &[Value]) -> Result<()> {
-    let reloaded = Twin::start()?;
-    let mut restarted = Twin::start()?;
+    let mut without = base();
+    if key == "prometheus" || key == "alertmanagers" {
+        without.as_object_mut().context("no map")?.remove(key);
+    }
+    let reloaded = Twin::start(&without)?;
+    let mut restarted = Twin::start(&without)?;
     ensure_same(&reloaded, &restarted)?;
 
     let mut files = Vec::new();
@@ -215,7 +260,7 @@ fn play(key: &str, values: &[Value]) -> Result<()> {
         file[key] = value.clone();
         files.push(file);
     }
-    files.push(base());
+    files.push(without);
 
     for (number, file) in files.iter().enumerate() {
         reloaded.write(file)?;
@@ -228,6 +273,7 @@ fn play(key: &str, values: &[Value]) -> Result<()> {
             twin.post(&format!("New host{number}"), "firing")?;
         }
         ensure_same(&reloaded, &restarted).with_context(|| file.to_string())?;
+        ensure_same_requests([&reloaded, &restarted]).with_context(|| file.to_string())?;
     }
     Ok(())
 }
@@ -250,20 +296,52 @@ fn ensure_same(reloaded: &Twin, restarted: &Twin) -> Result<()> {
     })
 }
 
+/// Waits until each peer gets as many requests from both. One more is no difference, because their
+/// timers do not run in step.
+fn ensure_same_requests(twins: [&Twin; 2]) -> Result<()> {
+    let count = |twin: &Twin| {
+        let mut requests = lock(&twin.requests).clone();
+        requests.insert("discord", twin.phone.requests().len());
+        requests
+    };
+    let mut counts = Vec::new();
+    let same = until("the same requests", DEFAULT_TIMEOUT, || {
+        let before = twins.map(count);
+        thread::sleep(COUNTED_FOR);
+        let after = twins.map(count);
+
+        let of = |all: &Requests, name| all.get(name).copied().unwrap_or_default();
+        let new = |name| [0, 1].map(|twin| of(&after[twin], name) - of(&before[twin], name));
+        let names = PEERS.iter().map(|(name, _)| *name).chain(["discord"]);
+        counts = names.map(|name| (name, new(name))).collect();
+        let agree = |(_, [one, other]): &(&str, [usize; 2])| one.abs_diff(*other) <= 1;
+        counts.iter().all(agree).then_some(())
+    });
+    same.with_context(|| format!("requests after the reload and the restart: {counts:?}"))
+}
+
 #[test]
 fn a_reload_ends_where_a_restart_does() {
-    let mut differences = Vec::new();
-    for (key, values) in cases().as_object().unwrap() {
-        if let Err(error) = play(key, values.as_array().unwrap()) {
-            differences.push(format!("{key}: {error:#}"));
+    let cases = cases();
+    let left = Mutex::new(cases.as_object().unwrap().iter());
+    let differences = Mutex::new(Vec::new());
+    let next = || lock(&left).next();
+    let play_the_rest = || {
+        while let Some((key, values)) = next() {
+            if let Err(error) = play(key, values.as_array().unwrap()) {
+                lock(&differences).push(format!("{key}: {error:#}"));
+            }
         }
-    }
+    };
+    thread::scope(|scope| (0..SIDE_BY_SIDE).for_each(|_| drop(scope.spawn(play_the_rest))));
+
+    let differences = lock(&differences);
     assert!(differences.is_empty(), "{}", differences.join("\n\n"));
 }
 
 #[test]
 fn a_kill_after_a_reload_replays_no_webhook_by_the_new_routes() -> Result<()> {
-    let mut twin = Twin::start()?;
+    let mut twin = Twin::start(&base())?;
     let drop = |name: &str| {
         let mut file = base();
         file["routes"]["routes"] = json!([{"match": [format!("alertname={name}")], "drop": true}]);
