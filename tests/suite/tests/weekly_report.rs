@@ -19,13 +19,17 @@ const WATCHDOG: &str = r#"{"version": "4", "groupKey": "w", "alerts": [{"status"
 
 /// Gives a router the journal of one whose targets have got a report before.
 fn add_last_week(router: &mut Router) -> Result<()> {
+    add_report(router, "2026-01-04")
+}
+
+fn add_report(router: &mut Router, day: &str) -> Result<()> {
     router.start()?;
     router.terminate(DEFAULT_TIMEOUT)?;
     let journal = rusqlite::Connection::open(router.state().join("journal.db"))?;
     let next = "SELECT MAX(seq) + 1 FROM (SELECT seq FROM event UNION SELECT seq FROM checkpoint)";
     let now = unix_now() - 7 * DAY;
     for target in ["phone", "inbox"] {
-        let event = json!({"WeeklyReportSent": {"target": target, "day": "2026-01-04"}});
+        let event = json!({"WeeklyReportSent": {"target": target, "day": day}});
         journal.execute_batch(&format!(
             "INSERT INTO event VALUES(({next}), {now}000, 'weekly-report-sent', CAST('{event}' AS BLOB))"
         ))?;
@@ -56,6 +60,23 @@ fn the_first_report_does_not_come_while_setup_runs_its_test() -> Result<()> {
         }
     }
     Ok(())
+}
+
+#[test]
+fn a_boot_with_a_clock_before_the_last_report_sends_none() -> Result<()> {
+    let phone = Peer::start(Limits::documented())?;
+    let wiring = Wiring {
+        further: "weekly_report: [phone]\n".to_owned(),
+        ..Wiring::default()
+    };
+    let mut router = Router::prepare(&wiring.to_discord(&phone))?;
+    add_report(&mut router, "2099-01-04")?;
+
+    router.start()?;
+    router.post(WATCHDOG.as_bytes())?;
+    never("the report", Duration::from_secs(8), || {
+        router.log().find("weekly report sent")
+    })
 }
 
 /// The text of the mail that a router sends after these webhooks. It must be sent once, and

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use gjallarhorn_engine::event::Event;
-use gjallarhorn_engine::{Held, Notification, Severity, Suppression, Why};
+use gjallarhorn_engine::{Held, Notification, Outcome, Severity, Suppression, Why};
 use proptest::prelude::*;
 
 use super::House;
@@ -172,6 +172,25 @@ fn the_message_after_a_silence_that_has_run_out_does_not_show_it() {
 
     let sent = world.wait(60).deliver_next(&discord());
     assert!(world.line(&sent).starts_with('🔴'), "{}", world.line(&sent));
+}
+
+#[test]
+fn only_a_retry_of_a_new_alert_waits_for_a_comparison_with_alertmanager() {
+    let mut world = World::new(policy());
+    world.receive(hook("g", &[critical("tank")]));
+    let first = world.start(&discord()).unwrap();
+    assert_eq!(world.engine.needs_comparison_since(&first), None);
+
+    let reason = "Discord unreachable".to_owned();
+    world.answer(
+        &first,
+        Outcome::Retry {
+            after: None,
+            reason,
+        },
+    );
+    let retry = world.wait(30).start(&discord()).unwrap();
+    assert!(world.engine.needs_comparison_since(&retry).is_some());
 }
 
 #[test]
