@@ -10,7 +10,7 @@
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 export CARGO_TERM_COLOR=never
 if [ -z "${LIST:-}" ]; then
-  scripts/setup.sh root conda build peers restic guest pi arm64 dqlite package push apt-source prove
+  scripts/setup.sh root conda build peers dumps restic guest pi arm64 dqlite package push apt-source prove
   unpack_peers >/dev/null
   for package in prometheus{,-alertmanager,-node-exporter}; do tests/rig/peers/debian.sh "$package" sid >/dev/null; done
 fi

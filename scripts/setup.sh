@@ -12,6 +12,7 @@
 #   peers   the lists, and what the tests with real programs need, such as rsync and borg
 #   guest   a virtual machine with a real OpenZFS in it
 #   pi      an emulated Raspberry Pi, and what builds programs for it
+#   dumps   the database servers and archivers whose files the tests cut off
 #   restic  the restic of two Debian releases: unpacked into the cache, never installed
 #   dqlite  nodes of a real dqlite cluster, each in a network namespace: go-dqlite, libdqlite, a Go
 #   lint    rustfmt, clippy, shellcheck
@@ -37,6 +38,10 @@ needs() {
     browser)
       printf '%s\n' 'chromium chromium' '/usr/share/doc/fonts-roboto-unhinted fonts-roboto-unhinted' \
         '/usr/share/doc/fonts-dejavu-core fonts-dejavu-core' '/usr/share/doc/fonts-noto-color-emoji fonts-noto-color-emoji'
+      ;;
+    dumps)
+      printf '%s\n' '/usr/lib/postgresql postgresql' '/usr/sbin/mariadbd mariadb-server' 'sqlite3 sqlite3' 'bsdtar libarchive-tools' \
+        'busybox busybox' 'zip zip' 'xz xz-utils' 'bzip2 bzip2' 'zstd zstd' 'gpg gpg' 'gpg-agent gpg-agent' 'openssl openssl'
       ;;
     pictures) echo 'pngquant pngquant' ;;
     peers)

@@ -5,7 +5,7 @@
 export CARGO_TERM_COLOR=never
 # Backtraces would hide the error messages in a long log.
 export RUST_BACKTRACE=0
-scripts/setup.sh root conda build peers restic guest dqlite browser push
+scripts/setup.sh root conda build peers dumps restic guest dqlite browser push
 rm -rf .state/test
 mkdir -p .state/test
 

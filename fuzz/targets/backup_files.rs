@@ -1,16 +1,20 @@
-//! Files that backup jobs leave: the record of a run, a canary, and names with their dates and
-//! patterns.
+//! Files that backup jobs leave: the record of a run, a canary, a dump, and names with their dates
+//! and patterns.
 
 #![no_main]
 
 use gjallarhorn_role_backup::for_tests::files::{
-    DatedName, SeriesName, canary_time, dated_folder, is_no_backup,
+    Content, DatedName, SeriesName, canary_time, dated_folder, is_no_backup,
 };
 use gjallarhorn_role_backup::for_tests::runs::Run;
 use gjallarhorn_role_backup::for_tests::{time_zone, zfs};
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let _ = canary_time(bytes);
+    let (mut at_once, mut in_pieces) = (Content::default(), Content::default());
+    at_once.add(bytes);
+    bytes.chunks(97).for_each(|piece| in_pieces.add(piece));
+    assert_eq!(at_once.ends(), in_pieces.ends());
     let _ = zfs::mounted(bytes).chain(zfs::in_fstab(bytes)).count();
     let Ok(text) = std::str::from_utf8(bytes) else {
         return;

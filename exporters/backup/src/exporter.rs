@@ -131,8 +131,11 @@ impl Role for Backup {
                 let (usual, pace) = (target.interval, Pace::new(target.interval));
                 let next = pace.clone();
                 let read = move |now| {
-                    let outcome = backup.read(&backup.targets[index], source.as_mut(), now);
-                    next.set(source.next_in().map_or(usual, |sooner| sooner.min(usual)));
+                    let (target, began) = (&backup.targets[index], Timestamp::now());
+                    let outcome = backup.read(target, source.as_mut(), now);
+                    let for_repair = target.next_for_repair(began.elapsed(), now);
+                    let sooner = [source.next_in(), for_repair.filter(|_| outcome.is_ok())];
+                    next.set(sooner.into_iter().flatten().fold(usual, Duration::min));
                     outcome
                 };
                 let poll = Poll::every(target.interval, target.kind, read)

@@ -37,6 +37,9 @@ families! {
     /// password, or a dated folder that cannot be listed. No good backup is newer, so the deadline
     /// counts from then. No series otherwise.
     pub NOT_KNOWN = gauge "backup_not_known_timestamp_seconds" Seconds [target, item];
+    /// When the last good backup was complete, if its job has overwritten it with a bad one and no
+    /// other is left. No series otherwise.
+    pub OVERWRITTEN = gauge "backup_overwritten_timestamp_seconds" Seconds [target, item];
     /// The moment that a restore of the newest good backup brings back: when the backup started.
     pub LAST_SUCCESS_START = gauge "backup_last_success_start_timestamp_seconds" Seconds [target, item];
     /// If no newer good backup is complete by then, it is overdue. From the schedule, the usual
@@ -47,7 +50,7 @@ families! {
     /// Since when backups are expected: when the exporter first read this target or item.
     pub FIRST_SEEN = gauge "backup_first_seen_timestamp_seconds" Seconds [target, item];
     /// How often the newest good backup was gone at the next reading: deleted, or the repository
-    /// was replaced.
+    /// was replaced. One that its job has overwritten does not count.
     pub LOST = counter "backup_lost_total" None [target, item];
     /// How far back the backups reached, of which all or all but the last few disappeared at once.
     /// It is 0 again after a week, or when they are back.

@@ -15,8 +15,9 @@ pub mod discover {
     pub use crate::discover::parse::shell::{Variables, commands};
 }
 
-/// The parsers of names and canaries.
+/// The parsers of names, dumps and canaries.
 pub mod files {
+    pub use crate::dumps::parse::content::{Content, Ends};
     pub use crate::dumps::parse::dated_name::DatedName;
     pub use crate::dumps::parse::file_name::is_no_backup;
     pub use crate::dumps::parse::series_name::{SeriesName, dated_folder};

@@ -111,7 +111,7 @@ impl Class {
         let (at, state) = ([target.name, item], target.state.items.get(item));
         let current = state.filter(|_| target.is_current);
         match (self, record.ended) {
-            (Class::Deadlines, None) => out.together(2, |out| deadline(at, record, out)),
+            (Class::Deadlines, None) => out.together(3, |out| deadline(at, record, out)),
             (Class::Alerts, None) => out.together(11 + Outcome::ALL.len(), |out| {
                 state
                     .iter()
@@ -214,6 +214,7 @@ fn deadline(at: [&str; 2], record: &Record, out: &mut SnapshotBuilder) {
         Some(written) => out.push(&family::NOT_KNOWN, at, written),
         None => out.push(&family::LAST_SUCCESS, at, record.last_success.unwrap_or(0)),
     };
+    out.push_some(&family::OVERWRITTEN, at, record.overwritten);
     out.push_some(
         &family::DEADLINE,
         at,

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use super::rounds::counts;
 use super::series::{ONE_RUN, Regular, limit};
 use super::{Dump, note};
 use crate::model::read_back::ReadBack;
@@ -13,7 +14,7 @@ pub(crate) enum Check {
     /// It is not read.
     #[default]
     None,
-    /// It looks compressed, and is not read for this reason.
+    /// It is not read back, for this reason.
     Skipped(&'static str),
     /// It is intact, and holds nothing.
     Empty,
@@ -75,6 +76,11 @@ pub(super) fn read_back(dumps: &[Dump], regular: &BTreeMap<String, Regular>) -> 
         .iter()
         .filter(|dump| dump.check != Check::Broken && !dump.is_empty());
     let newest = usable.clone().next_back()?.time;
+    // One with another name may stand in for a series.
+    let last_good = usable.clone().rfind(|dump| counts(dump, regular));
+    if last_good.is_some_and(|dump| !matches!(dump.check, Check::Whole(_))) {
+        return None;
+    }
     let by_series: BTreeMap<&str, &Dump> = usable.map(|dump| (dump.series(), dump)).collect();
 
     let mut times = Vec::new();

@@ -31,7 +31,7 @@ mod writing;
 pub(crate) use checked::Check;
 pub(crate) use series::ONE_RUN;
 pub(crate) use series::QUIET;
-use series::{Memory, Regular};
+use series::{MOST_SERIES, Memory, Regular};
 use writing::Writing;
 
 /// So many names are shown in a note.
@@ -86,6 +86,10 @@ impl Dump {
 
     pub(crate) fn series(&self) -> &str {
         &self.of.series
+    }
+
+    pub(crate) fn size(&self) -> Option<u64> {
+        self.size
     }
 
     /// Whether it has this size, and was last written at this time in seconds since 1970.
@@ -155,6 +159,8 @@ impl Dumps {
             .get_or_insert_with(|| file.load_or_default("series of dumps").unwrap_or_default());
         let before = memory.clone();
         let regular = memory.update(&dumps, now.as_second());
+        let is_crowded = regular.is_none();
+        let regular = regular.unwrap_or_default();
         if *memory != before {
             warn_unless_stored(file.store(memory), "which dumps come regularly");
         }
@@ -175,7 +181,14 @@ impl Dumps {
             checked::refuse_broken(item, &dumps, &regular);
             item.backups.extend(ahead.iter().map(Dump::backup));
         }
-        reading.read_back = checked::read_back(&dumps, &regular);
+        if is_crowded {
+            reading.incomplete = Some(format!(
+                "there are more than {MOST_SERIES} series of dumps, so one that stops is not noticed. \
+                 Divide them among several targets with `name`"
+            ));
+        } else {
+            reading.read_back = checked::read_back(&dumps, &regular);
+        }
         reading.notes.extend(note(
             "Still being written:",
             unfinished.iter().map(String::as_str),

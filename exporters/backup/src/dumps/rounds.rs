@@ -86,7 +86,7 @@ pub(super) fn reading(
 
 /// Whether a file is a backup. One with an unusual name is, if it stands in for a series: its job
 /// may have been changed.
-fn counts(dump: &Dump, regular: &BTreeMap<String, Regular>) -> bool {
+pub(super) fn counts(dump: &Dump, regular: &BTreeMap<String, Regular>) -> bool {
     let stands_in = |series: &Regular| {
         let is_due = dump.time.saturating_sub(series.last) >= series.pause.min(DAY) * 2 / 3;
         is_due

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 use super::Dump;
-use super::parse::file_name::is_incremental;
+use super::parse::file_name::{is_dump, is_incremental};
 
 pub(super) const HOUR: i64 = 3600;
 pub(super) const DAY: i64 = 24 * HOUR;
@@ -14,8 +14,8 @@ pub(super) const DAY: i64 = 24 * HOUR;
 pub(crate) const QUIET: i64 = 600;
 /// Files of a series that are further apart were not written in one run.
 pub(crate) const ONE_RUN: i64 = 6 * HOUR;
-/// A folder with more series is a copy of somebody's files.
-const MOST_SERIES: usize = 100;
+/// No more series are watched.
+pub(super) const MOST_SERIES: usize = 100;
 /// So many files of a series say what is usual, and so many times are remembered.
 const LOOKED_AT: usize = 40;
 const REMEMBERED: usize = 16;
@@ -92,7 +92,8 @@ pub(super) fn times(
 
 impl Memory {
     /// Takes over the files that exist, oldest first, and returns the series that come regularly.
-    pub(super) fn update(&mut self, dumps: &[Dump], now: i64) -> BTreeMap<String, Regular> {
+    /// `None` if there are too many.
+    pub(super) fn update(&mut self, dumps: &[Dump], now: i64) -> Option<BTreeMap<String, Regular>> {
         let mut listed: BTreeMap<&str, Vec<&Dump>> = BTreeMap::new();
         // An empty folder does not say which files it should have.
         for dump in dumps
@@ -101,14 +102,11 @@ impl Memory {
         {
             listed.entry(&dump.of.series).or_default().push(dump);
         }
-        let is_mixed = listed.len() > MOST_SERIES;
-        if is_mixed {
-            listed.retain(|_, dumps| dumps.len() > 1);
+        if listed.len() > MOST_SERIES {
+            self.keep_those_of_jobs(&mut listed, dumps, now);
         }
-        if listed.len() > MOST_SERIES
-            || (is_mixed && listed.values().map(Vec::len).sum::<usize>() * 2 < dumps.len())
-        {
-            return BTreeMap::new();
+        if listed.len() > MOST_SERIES {
+            return None;
         }
         for (name, dumps) in &listed {
             if self.0.len() < 2 * MOST_SERIES || self.0.contains_key(*name) {
@@ -138,7 +136,29 @@ impl Memory {
                     },
                 ))
             });
-        regular.collect()
+        Some(regular.collect())
+    }
+
+    /// Leaves only the series that a job may write, in a folder with many names. It may also have
+    /// old archives, or be a copy of somebody's files.
+    fn keep_those_of_jobs(&self, listed: &mut BTreeMap<&str, Vec<&Dump>>, all: &[Dump], now: i64) {
+        let in_series: usize = listed
+            .values()
+            .map(Vec::len)
+            .filter(|count| *count > 1)
+            .sum();
+        let is_mostly_series = in_series * 2 >= all.len();
+        let has_random_names = is_one_job(all);
+
+        listed.retain(|name, dumps| match dumps[..] {
+            _ if self.0.get(*name).is_some_and(|known| known.pause.is_some()) => true,
+            // A job may overwrite it.
+            [only] => is_dump(&only.name) && now - only.time < 2 * DAY && !has_random_names,
+            _ => {
+                let times = Vec::from_iter(dumps.iter().map(|dump| dump.time));
+                (is_mostly_series || is_dump(name)) && pause(&times).is_some()
+            }
+        });
     }
 
     fn forget(&mut self, listed: &BTreeMap<&str, Vec<&Dump>>, now: i64) {

@@ -31,7 +31,12 @@ impl Writing {
             let age = dump.written.map_or(i64::MAX, |written| {
                 (now.as_second() - written.as_second()).abs()
             });
-            if age >= QUIET {
+            let taken = self.taken.get(&dump.of.series);
+            // The first reading cannot know whether it has counted before.
+            let is_unread = dump.check == Check::Pending
+                && self.recent.is_some()
+                && (age < QUIET || taken.is_none_or(|taken| dump.time > taken.time));
+            if age >= QUIET && !is_unread {
                 kept.push(dump);
                 continue;
             }
@@ -42,14 +47,11 @@ impl Writing {
             let is_new = age < BRIEFLY
                 && seen.is_some_and(|seen| seen.is_none_or(|(size, _)| dump.size != *size));
             recent.insert(dump.name.clone(), (dump.size, has_grown));
-            let taken = self.taken.get(&dump.of.series);
             let before = kept
                 .iter()
                 .rfind(|before| before.of.series == dump.of.series && !before.is_empty());
             // Nothing but time shows that a folder is complete.
             let is_folder = dump.files.is_some() && !dump.is_empty();
-            // The first reading cannot know whether it has counted before.
-            let is_unread = dump.check == Check::Pending && seen.is_some();
             if is_unread
                 || ((is_folder || has_grown || is_new) && is_small(&dump, before.or(taken)))
             {

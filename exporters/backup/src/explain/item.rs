@@ -84,6 +84,12 @@ pub(super) fn watched(
             )
         }
         Some(last) => writeln!(out, "  last good   {}{}", ago(since(last)), details(state)),
+        None if record.overwritten.is_some() => {
+            writeln!(
+                out,
+                "  last good   none: its job has overwritten it with a bad one"
+            )
+        }
         None if record.lost > 0 => {
             writeln!(out, "  last good   GONE: there was one, and none is left")
         }

@@ -67,7 +67,7 @@ impl Condition {
             let late = utc(now).as_second().saturating_sub(record.deadline);
             let conditions = [
                 (
-                    record.lost > 0 && record.last_success.is_none(),
+                    record.lost > 0 && record.last_success.or(record.overwritten).is_none(),
                     Condition::Lost,
                 ),
                 (

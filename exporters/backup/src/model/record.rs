@@ -40,6 +40,12 @@ pub(crate) struct Record {
     /// How often the newest good backup was gone at the next reading.
     #[serde(default)]
     pub(crate) lost: u64,
+    /// How many backups there were at the last reading, if the newest was good.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) count: Option<usize>,
+    /// The end of the last good backup, if its job has put a bad one in its place and none is left.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) overwritten: Option<i64>,
     /// Since when the source knows nothing of the item any more.
     #[serde(default)]
     pub(crate) absent_since: Option<i64>,
@@ -75,6 +81,8 @@ impl Record {
             deadline: i64::MAX,
             interval: 0,
             lost: 0,
+            count: None,
+            overwritten: None,
             absent_since: None,
             is_checked: true,
             is_closed: false,
@@ -126,11 +134,26 @@ impl Record {
         // names.
         let is_clock_right = self.last_success <= Some(now.as_second());
         let is_lost = last_success < self.last_success && status.count.is_some() && is_clock_right;
-        self.lost += u64::from(self.is_expected() && is_lost);
+        // A job that overwrites its file has failed, and nobody has deleted anything.
+        let is_replaced = self.count.is_some_and(|count| status.count >= Some(count))
+            && status
+                .last_bad()
+                .is_some_and(|bad| Some(bad.finished.as_second()) >= self.last_success);
+        self.lost += u64::from(self.is_expected() && is_lost && !is_replaced);
+        self.count = status.count.filter(|_| status.last_bad().is_none());
+
+        if last_success.is_some() {
+            self.overwritten = None;
+        } else if is_replaced {
+            self.overwritten = self.overwritten.or(self.last_success);
+        }
+        // The next good backup is still due when it was.
+        if self.overwritten.is_none() {
+            self.deadline = status.deadline.as_second();
+        }
         self.last_success = last_success;
         self.is_closed = last.is_some_and(|backup| backup.is_closed);
         self.last_success_start = last.map(|backup| backup.data_time().as_second());
-        self.deadline = status.deadline.as_second();
         (self.absent_since, self.ended, self.baseline) = (None, None, status.baseline);
     }
 

@@ -41,6 +41,10 @@ pub(crate) const TARGETS: &str = "targets";
 /// More targets are not watched.
 pub(crate) const MOST_TARGETS: usize = 1000;
 
+/// A target with a fault is read this often, but at most for one part in [`REST`] of the time.
+const WITH_FAULT: Duration = Duration::from_secs(30);
+const REST: u32 = 100;
+
 /// The backup role.
 pub(crate) struct Backup {
     pub(crate) results: Results,
@@ -73,6 +77,8 @@ pub(crate) struct Watched {
     /// Whether its file has the records of `state`.
     is_stored: AtomicBool,
     pub(crate) interval: Duration,
+    /// Whether its requests may cost money.
+    is_billed: bool,
     /// Lets it be read at once.
     pub(crate) nudge: Nudge,
     /// What jobs have recorded of it.
@@ -134,6 +140,7 @@ impl Backup {
                     source: Mutex::new(Some(target.source.open(&paths, plan.schedule.is_some()))),
                     plan,
                     interval: target.source.interval(config.interval.get()),
+                    is_billed: target.source.is_billed(),
                     nudge: Nudge::default(),
                     history: History::new(state, name),
                 })
@@ -269,6 +276,15 @@ impl Watched {
     /// What is known of it, and when it was last read.
     pub(crate) fn state(&self) -> (Arc<TargetState>, Option<Timestamp>) {
         lock(&self.state).clone()
+    }
+
+    /// When to read a target with a fault again, so that its repair shows soon. `took` is the time
+    /// of the last reading.
+    pub(crate) fn next_for_repair(&self, took: Duration, now: Timestamp) -> Option<Duration> {
+        if self.is_billed || !self.state().0.has_fault(utc(now)) {
+            return None;
+        }
+        Some(WITH_FAULT.max(took * REST))
     }
 }
 

@@ -185,6 +185,21 @@ impl TargetState {
         expected.peek().is_some() && self.volumes.expired.is_empty() && expected.all(is_fresh)
     }
 
+    /// Whether something is wrong that a new backup would repair.
+    pub(crate) fn has_fault(&self, now: Timestamp) -> bool {
+        self.watched().any(|(name, record)| {
+            let item = self.items.get(name);
+            let is_late = now.as_second() > record.deadline && !item.is_some_and(|one| one.paused);
+            let is_lost = record.lost > 0 && record.last_success.is_none();
+            let is_bad = item.is_some_and(|item| {
+                item.status.last_bad().is_some()
+                    || item.status.has_shrunk()
+                    || item.verify_failed.is_some()
+            });
+            record.is_expected() && (is_late || is_lost || is_bad || !record.parts.is_whole())
+        })
+    }
+
     /// Takes over the volumes of a reading, and gives each copy the times of its schedule.
     fn read_volumes(&mut self, reading: &mut Reading, plan: &Plan, now: Timestamp) {
         let mut volumes = std::mem::take(&mut reading.volumes);

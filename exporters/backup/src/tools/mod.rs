@@ -114,6 +114,11 @@ pub(crate) trait Open {
         Vec::from_iter(self.kubeconfig())
     }
 
+    /// Whether its requests may cost money, as those to a bucket do.
+    fn is_billed(&self) -> bool {
+        false
+    }
+
     /// How often it is read. `configured` is the key `interval`; a source that costs next to
     /// nothing may be read more often.
     fn interval(&self, configured: Duration) -> Duration {
@@ -292,6 +297,10 @@ impl SourceConfig {
             self,
             SourceConfig::Velero(_) | SourceConfig::CronJobs(_) | SourceConfig::VolumeSnapshots(_)
         )
+    }
+
+    pub(crate) fn is_billed(&self) -> bool {
+        self.config().is_billed()
     }
 
     /// How often it is read.

@@ -52,7 +52,7 @@ pub(crate) fn is_packed(ending: &str) -> bool {
 
 /// The ending that says what a file is: `log` of `backup.log.2.gz`. It is the whole name if there
 /// is no other.
-fn ending(name: &str) -> &str {
+pub(crate) fn ending(name: &str) -> &str {
     let is_added =
         |ending: &&str| is_packed(ending) || ending.bytes().all(|byte| byte.is_ascii_digit());
     name.rsplit('.')
@@ -75,7 +75,14 @@ pub(crate) fn is_unfinished(name: &str) -> bool {
             .is_some_and(|before| has(UNFINISHED, before));
     let is_marked =
         name.contains('.') && (has(UNFINISHED, ending(name)) || ending(name) == "minio");
-    is_of_rsync || is_of_mktemp || is_marked || name.ends_with('~') || name.starts_with(".nfs")
+    // vzdump gives its archive the ending of its compressor only when it is whole.
+    let is_of_vzdump = name.ends_with(".vma.dat") || name.ends_with(".tar.dat");
+    is_of_rsync
+        || is_of_mktemp
+        || is_marked
+        || is_of_vzdump
+        || name.ends_with('~')
+        || name.starts_with(".nfs")
 }
 
 /// Whether a file is written beside backups: a log, a lock, a marker, a checksum or a signature.
@@ -139,7 +146,8 @@ mod tests {
                     db.sql.tmp.gz db.sql.tmp.k3Fa9x db.sql.gz.part db.sql.9f3ac1d2.partial db.sql.part.minio db.sql~ \
                     .nfs000000000001 .syncthing.db.sql.tmp backup.lock LOCK db.sql.gz.sha256 db.sql.MD5 SHA256SUMS \
                     SHA256SUMS.asc md5sums.txt db.tar.sig db.tar.vol0+1.par2 home.snar .done .DS_Store ._db.sql \
-                    Thumbs.db README.md vzdump-qemu-100.vma.zst.notes";
+                    Thumbs.db README.md vzdump-qemu-100.vma.zst.notes vzdump-qemu-100.vma.dat \
+                    vzdump-lxc-101.tar.dat";
         for name in none.split_whitespace() {
             assert!(is_no_backup(name), "{name}");
         }

@@ -16,6 +16,7 @@ use crate::tools::runs::parse::exit_code::Origin;
 use crate::tools::runs::parse::run::Event;
 
 mod history;
+mod nights;
 mod reading;
 mod size;
 mod states;

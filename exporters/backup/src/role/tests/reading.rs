@@ -14,18 +14,22 @@ const MIRROR: &str = "targets: {days: {files: {newest-in: /days, recursive: true
 const LAST_GOOD: &str = "backup_last_success_timestamp_seconds";
 const NOT_KNOWN: &str = "backup_not_known_timestamp_seconds";
 const LOST: &str = "backup_lost_total";
+/// Commands that print the first and the last lines of `mysqldump`.
+pub(super) const HEAD: &str = "echo '-- MySQL dump 10.13'";
+pub(super) const MARK: &str = "echo '-- Dump completed'";
 
 /// A folder in which shell commands run.
-struct House(TempDir);
+pub(super) struct House(TempDir);
 
 impl House {
-    fn new() -> House {
+    pub(super) fn new() -> House {
         let house = House(tempfile::tempdir().unwrap());
-        house.run("chmod 755 .; mkdir -p srv/dumps days; mkdir -m 777 state; seq 60000 > sql");
+        house.run("chmod 755 .; mkdir -p srv/dumps days; mkdir -m 777 state");
+        house.run(&format!("({HEAD}; seq 60000; {MARK}) > sql"));
         house
     }
 
-    fn run(&self, script: &str) {
+    pub(super) fn run(&self, script: &str) {
         let mut shell = Command::new("sh");
         shell.args(["-ec", &format!("umask 022; {script}")]);
         shell.env("RESTIC", checkout().join("tests/rig/restic/restic.sh"));
@@ -50,16 +54,16 @@ impl House {
     }
 
     /// Writes what a command prints into the folder of dumps.
-    fn dump(&self, name: &str, command: &str, time: u64) {
+    pub(super) fn dump(&self, name: &str, command: &str, time: u64) {
         let file = format!("srv/dumps/{name}");
         self.run(&format!("({command}) > {file}; touch -d @{time} {file}"));
     }
 
-    fn path(&self) -> PathBuf {
+    pub(super) fn path(&self) -> PathBuf {
         self.0.path().to_owned()
     }
 
-    fn start(&self, config: &str) -> Stage<Backup> {
+    pub(super) fn start(&self, config: &str) -> Stage<Backup> {
         as_service(|| stage(&self.path(), config))
     }
 }
@@ -80,33 +84,33 @@ fn as_service<T>(work: impl FnOnce() -> T) -> T {
 }
 
 /// The page and the words after a reading.
-struct Seen(String, String);
+pub(super) struct Seen(String, pub(super) String);
 
-fn read(stage: &Stage<Backup>, now: u64) -> Seen {
+pub(super) fn read(stage: &Stage<Backup>, now: u64) -> Seen {
     as_service(|| stage.rounds(at(now)));
     Seen(stage.page(at(now)), stage.role.explain(at(now)))
 }
 
 impl Seen {
-    fn value(&self, family: &str) -> Option<u64> {
+    pub(super) fn value(&self, family: &str) -> Option<u64> {
         let start = format!("{family}{{");
         let line = self.0.lines().find(|line| line.starts_with(&start))?;
         line.rsplit(' ').next()?.parse().ok()
     }
 
-    fn word(&self) -> &str {
+    pub(super) fn word(&self) -> &str {
         self.1[..16].trim_end()
     }
 
     #[track_caller]
-    fn is(&self, word: &str, last_good: Option<u64>) -> &Seen {
+    pub(super) fn is(&self, word: &str, last_good: Option<u64>) -> &Seen {
         let found = (self.word(), self.value(LAST_GOOD), self.value(LOST));
         assert_eq!(found, (word, last_good, Some(0)), "{}", self.1);
         self
     }
 
     #[track_caller]
-    fn says(&self, text: &str) -> &Seen {
+    pub(super) fn says(&self, text: &str) -> &Seen {
         assert_eq!(self.1.matches(text).count(), 1, "{text}\n{}", self.1);
         self
     }
@@ -443,8 +447,7 @@ fn an_archive_without_a_file_is_empty() {
         ("echo 1 > mnt/z; tar cz --sort=name mnt", false),
         ("echo 1 > mnt/z; tar cz --format=pax mnt", false),
         ("tar cz -g list mnt", false),
-        ("echo 1 | gzip", false),
-        ("head -c 99999 /dev/zero | cat - sql | gzip", false),
+        ("head -c 99999 /dev/zero > mnt/z; tar cz mnt", false),
     ] {
         let house = House::new();
         house.run(&format!("mkdir -p mnt/{long}"));

@@ -3,9 +3,12 @@
 //! Requests use path-style addresses (`https://HOST/BUCKET/KEY`), because many self-hosted servers
 //! support no others.
 
+use std::time::Duration;
+
 use gjallarhorn_client::Response;
 use gjallarhorn_service::address::{encoded, encoded_path};
 use gjallarhorn_service::secret::Secret;
+use gjallarhorn_service::text::span;
 use gjallarhorn_service::{Failure, FailureKind, Timestamp};
 
 use self::parse::Page;
@@ -27,6 +30,8 @@ use sign::{GetRequest, Keys, sign};
 const MOST_PAGES: usize = 100;
 /// The same for a list that is not kept in memory: a million objects, or packs of some 16 TB.
 const MOST_PASSING_PAGES: usize = 1000;
+/// Such a list ends before the deadline of a reading, after which a source counts as blocked.
+const LIST_TIME: Duration = Duration::from_secs(240);
 
 /// Which objects are listed, by their whole keys. Lists are sorted by key.
 #[derive(Clone, Copy, Default)]
@@ -44,6 +49,7 @@ pub(crate) struct S3 {
     address: S3Address,
     access: Access,
     http: Http,
+    list_time: Duration,
 }
 
 impl S3 {
@@ -55,6 +61,7 @@ impl S3 {
             address,
             access,
             http,
+            list_time: LIST_TIME,
         }
     }
 
@@ -73,7 +80,8 @@ impl S3 {
             prefix: &prefix,
             ..Selection::default()
         };
-        let mut next = None;
+        let (began, mut next) = (Timestamp::now(), None);
+        let mut why = format!("there are more than {MOST_PASSING_PAGES} pages");
         for _ in 0..MOST_PASSING_PAGES {
             let page = self.page(selection, next.as_deref())?;
             page.objects.into_iter().for_each(&mut *each);
@@ -81,9 +89,13 @@ impl S3 {
             if next.is_none() {
                 return Ok(());
             }
+            if began.elapsed() >= self.list_time {
+                why = format!("the list takes more than {}", span(self.list_time));
+                break;
+            }
         }
         let failure = Failure::new(FailureKind::Oversized, "list", self.location(&prefix));
-        Err(failure.because(format!("there are more than {MOST_PASSING_PAGES} pages")))
+        Err(failure.because(why))
     }
 
     fn select(&mut self, selection: Selection, limit: usize) -> Result<Vec<Entry>, Failure> {

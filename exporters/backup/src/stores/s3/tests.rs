@@ -136,6 +136,17 @@ fn an_endless_list_is_an_error() {
 }
 
 #[test]
+fn a_slow_list_ends_before_its_source_counts_as_blocked() {
+    let server = Fake::start(|_| page(&["odin/one"], Some("more")));
+    let mut store = store(&server);
+    store.list_time = Duration::ZERO;
+
+    let failure = store.each_object("", &mut drop).unwrap_err();
+    assert_eq!(failure.kind, FailureKind::Oversized);
+    assert_eq!(server.targets().len(), 1);
+}
+
+#[test]
 fn an_error_response_is_explained() {
     let error =
         |code: &str| format!("<Error><Code>{code}</Code><Message>Its\n words.</Message></Error>");

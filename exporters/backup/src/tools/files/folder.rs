@@ -145,7 +145,7 @@ impl Folder {
                 item.count = None;
             }
         }
-        reading.incomplete = left_out.why;
+        reading.incomplete = left_out.why.or(reading.incomplete);
         // The newest backup that is not empty shows how the job writes them now.
         let mut newest = folders
             .iter()

@@ -7,7 +7,7 @@
 //!   of a tree.
 //!
 //! This file reads markers and canaries, [`folder`] and [`tree`] the rest. Which files are one
-//! backup is decided in [`crate::dumps`]. [`read_back`] reads compressed dumps to their end.
+//! backup is decided in [`crate::dumps`]. [`read_back`] looks into the newest dumps.
 
 use std::fs::{self, Metadata};
 use std::os::unix::fs::MetadataExt as _;
@@ -29,10 +29,10 @@ use crate::model::{Backup, Item, Outcome, Reading};
 use crate::stores::permissions;
 
 mod contents;
+mod examine;
 mod folder;
 mod mount;
 pub(crate) mod parse;
-mod payload;
 mod read_back;
 mod tree;
 mod unpack;

@@ -1,4 +1,4 @@
-//! Reads a compressed stream to its end, as `gzip -t` and `zstd -t` do, and keeps nothing of it.
+//! Reads a compressed stream to its end, as `gzip -t` and `zstd -t` do.
 //!
 //! The formats are those of RFC 1952 and RFC 8878. Both allow several streams in a row.
 
@@ -10,7 +10,7 @@ use gjallarhorn_service::Timestamp as Clock;
 use ruzstd::decoding::StreamingDecoder;
 use ruzstd::decoding::errors::{FrameDecoderError, ReadFrameHeaderError};
 
-use super::payload::Payload;
+use crate::dumps::parse::content::Content;
 
 const BUFFER: usize = 64 << 10;
 /// zstd keeps so many bytes of content to refer to. Only `--long` and `--ultra` need more.
@@ -27,8 +27,6 @@ pub(super) enum Format {
 pub(super) enum End {
     /// At its end, and its checksums are right.
     Whole,
-    /// The same, and it holds nothing.
-    Empty,
     /// It is cut off or damaged.
     Broken,
     /// It needs too much memory, or a dictionary.
@@ -50,11 +48,16 @@ impl Format {
     }
 }
 
-/// Reads `file` for at most `time`.
+/// Unpacks `file` into `content`, for at most `time`.
 ///
 /// # Errors
 /// The file itself cannot be read, which says nothing of its content.
-pub(super) fn to_end(file: impl Read, format: Format, time: Duration) -> io::Result<End> {
+pub(super) fn to_end(
+    file: impl Read,
+    format: Format,
+    time: Duration,
+    content: &mut Content,
+) -> io::Result<End> {
     let source = Source {
         file,
         error: None,
@@ -67,7 +70,7 @@ pub(super) fn to_end(file: impl Read, format: Format, time: Duration) -> io::Res
     let mut input = BufReader::with_capacity(BUFFER, source);
     let mut output = Output {
         buffer: vec![0; BUFFER],
-        payload: Payload::default(),
+        content,
         limit,
     };
 
@@ -78,7 +81,6 @@ pub(super) fn to_end(file: impl Read, format: Format, time: Duration) -> io::Res
 
     match (input.into_inner().error, end) {
         (Some(error), _) => Err(error),
-        (None, Ok(End::Whole)) if output.payload.is_nothing() => Ok(End::Empty),
         (None, Ok(end)) => Ok(end),
         (None, Err(_)) if limit.check().is_err() => Ok(End::OutOfTime),
         (None, Err(_)) => Ok(End::Broken),
@@ -86,15 +88,13 @@ pub(super) fn to_end(file: impl Read, format: Format, time: Duration) -> io::Res
 }
 
 fn gzip(input: &mut impl BufRead, output: &mut Output) -> io::Result<End> {
-    // gzip ignores other bytes after a stream, such as the zeros with which bsdtar fills a block.
     while input.fill_buf()?.first() == Some(&0x1f) {
         output.drain(&mut GzDecoder::new(&mut *input))?;
     }
-    Ok(End::Whole)
+    after_last_stream(input)
 }
 
 fn zstd(input: &mut impl BufRead, output: &mut Output) -> io::Result<End> {
-    // Zeros that fill a block begin no frame.
     while input.fill_buf()?.first().is_some_and(|byte| *byte != 0) {
         match StreamingDecoder::new_with_max_window_size(&mut *input, WINDOW) {
             Ok(mut frame) => {
@@ -121,22 +121,32 @@ fn zstd(input: &mut impl BufRead, output: &mut Output) -> io::Result<End> {
             Err(error) => return Err(io::Error::other(error)),
         }
     }
+    after_last_stream(input)
+}
+
+/// bsdtar fills its last block with zeros. Anything else is a stream that has lost its beginning.
+fn after_last_stream(input: &mut impl BufRead) -> io::Result<End> {
+    for byte in input.bytes() {
+        if byte? != 0 {
+            return Ok(End::Broken);
+        }
+    }
     Ok(End::Whole)
 }
 
 /// Takes what is unpacked.
-struct Output {
+struct Output<'c> {
     buffer: Vec<u8>,
-    payload: Payload,
+    content: &'c mut Content,
     limit: Limit,
 }
 
-impl Output {
-    fn drain(&mut self, content: &mut impl Read) -> io::Result<()> {
+impl Output<'_> {
+    fn drain(&mut self, stream: &mut impl Read) -> io::Result<()> {
         loop {
-            match content.read(&mut self.buffer)? {
+            match stream.read(&mut self.buffer)? {
                 0 => return Ok(()),
-                count => self.payload.add(&self.buffer[..count]),
+                count => self.content.add(&self.buffer[..count]),
             }
             self.limit.check()?;
         }
@@ -197,12 +207,14 @@ mod tests {
     fn neither_a_bad_disk_nor_a_lack_of_time_is_a_broken_stream() {
         for start in [&b"\x1f\x8b\x08"[..], b"\x28\xb5\x2f\xfd"] {
             let format = Format::of(start).unwrap();
-            assert_eq!(to_end(start, format, Duration::MAX).unwrap(), End::Broken);
-            assert_eq!(
-                to_end(start, format, Duration::ZERO).unwrap(),
-                End::OutOfTime
-            );
-            let error = to_end(BadDisk(start), format, Duration::MAX).unwrap_err();
+            let content = &mut Content::default();
+            for (time, end) in [
+                (Duration::MAX, End::Broken),
+                (Duration::ZERO, End::OutOfTime),
+            ] {
+                assert_eq!(to_end(start, format, time, content).unwrap(), end);
+            }
+            let error = to_end(BadDisk(start), format, Duration::MAX, content).unwrap_err();
             assert_eq!(error.raw_os_error(), Some(5));
         }
     }

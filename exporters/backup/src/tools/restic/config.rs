@@ -106,6 +106,10 @@ impl Open for Config {
         files.into_iter().flatten().collect()
     }
 
+    fn is_billed(&self) -> bool {
+        matches!(self.keys.repository, Address::S3(_))
+    }
+
     fn location(&self) -> String {
         self.keys.repository.to_string()
     }

@@ -131,6 +131,10 @@ impl Open for Config {
         )
     }
 
+    fn is_billed(&self) -> bool {
+        true
+    }
+
     fn method(&self) -> Method {
         Method::FileTime
     }

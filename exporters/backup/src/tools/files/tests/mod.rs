@@ -10,6 +10,7 @@ use super::folder::KEPT;
 use super::*;
 
 mod content;
+mod real_dumps;
 
 const ALL: Budget = Budget {
     entries: usize::MAX,
