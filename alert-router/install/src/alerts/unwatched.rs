@@ -18,15 +18,13 @@ const HOSTS: &str = "up{job=~\".*gjallarhorn-exporter.*\",job!~\".*-(backup|quor
 
 /// One remark for each set of hosts that lack the same data.
 pub(super) async fn remarks(api: &Api, loaded: &Loaded) -> Vec<Remark> {
-    let lacking = match lacking(api, loaded).await {
-        Ok(lacking) => lacking,
-        Err(why) => {
-            return vec![
-                Verdict::NotChecked
-                    .because(format!("which hosts have data for their alerts: {why}")),
-            ];
-        }
+    let not_checked = |why| {
+        vec![Verdict::NotChecked.because(format!("which hosts have data for their alerts: {why}"))]
     };
+    find(api, loaded).await.unwrap_or_else(not_checked)
+}
+
+async fn find(api: &Api, loaded: &Loaded) -> Result<Vec<Remark>, String> {
     let remark = |(hosts, alerts): (Vec<String>, Vec<&str>)| {
         Verdict::Doubtful.because(format!(
             "no data from {} for {}. Run this version of the exporter there with the role `host`, \
@@ -35,7 +33,17 @@ pub(super) async fn remarks(api: &Api, loaded: &Loaded) -> Vec<Remark> {
             alerts.join(", ")
         ))
     };
-    lacking.into_iter().map(remark).collect()
+    let mut remarks = Vec::from_iter(lacking(api, loaded).await?.into_iter().map(remark));
+
+    let hosts = hosts_with(api, "smart_disk_lacks_smartctl").await?;
+    if !hosts.is_empty() {
+        remarks.push(Verdict::Doubtful.because(format!(
+            "the disks of {} are not read, because smartctl is missing. Run there: \
+             sudo apt install smartmontools",
+            listed(hosts.iter().map(String::as_str))
+        )));
+    }
+    Ok(remarks)
 }
 
 async fn lacking(

@@ -7,6 +7,7 @@ use gjallarhorn_service::health::{SourceReport, problems};
 use gjallarhorn_service::text::{ago, bytes};
 use gjallarhorn_service::{FailureKind, Timestamp};
 
+use super::arrays::Array;
 use super::disks::Disk;
 use super::filesystems::{Filesystem, Filesystems, Found, Part};
 use super::kernel::Kernel;
@@ -25,6 +26,7 @@ pub(super) struct Readings {
     pub(super) kernel: Option<(Timestamp, Kernel)>,
     pub(super) cards: Option<(Timestamp, Vec<Card>)>,
     pub(super) disks: Option<(Timestamp, Vec<Disk>)>,
+    pub(super) arrays: Option<(Timestamp, Vec<Array>)>,
     pub(super) chips: Option<(Timestamp, BTreeMap<String, Chip>)>,
     pub(super) memory_errors: Option<(Timestamp, MemoryErrors)>,
     pub(super) is_synchronised: Option<(Timestamp, bool)>,
@@ -95,6 +97,9 @@ pub(super) fn text(readings: &Readings, health: &[SourceReport], now: Timestamp)
         }
         section("Units of systemd", *taken, rows);
     }
+    if let Some((taken, arrays)) = &readings.arrays {
+        section("Software RAID", *taken, arrays.iter().map(array).collect());
+    }
     if let Some((taken, disks)) = &readings.disks {
         section("Disk I/O", *taken, disks.iter().map(disk).collect());
     }
@@ -134,10 +139,19 @@ fn chip<'a>((name, chip): (&'a String, &Chip)) -> (&'a str, String) {
 fn unit(unit: &Unit) -> (&str, String) {
     let text = match (unit.state.as_str(), unit.restarts) {
         ("failed", _) => "FAILED".to_owned(),
+        (_, 0) if unit.has_recovered => "has recovered".to_owned(),
         (state, 0) => state.to_owned(),
         (state, restarts) => format!("{state}, restarts: {restarts}"),
     };
     (&unit.name, text)
+}
+
+fn array(array: &Array) -> (&str, String) {
+    let text = match array.missing {
+        0 => "whole".to_owned(),
+        missing => format!("DEGRADED, missing members: {missing}"),
+    };
+    (&array.name, text)
 }
 
 fn filesystem(filesystem: &Filesystem) -> (&str, String) {

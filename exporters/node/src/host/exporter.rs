@@ -15,6 +15,7 @@ use gjallarhorn_service::{Failure, Timestamp, lock};
 use schemars::JsonSchema;
 use serde::Deserialize;
 
+use super::arrays;
 use super::clock;
 use super::disks;
 use super::explain::{self, CLOCK, Readings, UNITS};
@@ -24,7 +25,7 @@ use super::kernel;
 use super::memory_errors;
 use super::network;
 use super::temperature;
-use super::units;
+use super::units::{self, Troubled};
 
 const KERNEL: &str = "kernel";
 const NETWORK: &str = "network";
@@ -54,14 +55,14 @@ impl Exporter for HostExporter {
         kernel::load(&Root::new(root)).map(|_| "file systems, memory, load and network".to_owned())
     }
 
-    /// Creates the role. It keeps no data over a restart.
+    /// Creates the role. It remembers in the folder `state` which units have failed.
     fn build(
         _config: &HostConfig,
         root: &Path,
-        _state: &Path,
+        state: &Path,
         health: &Health,
     ) -> Result<Arc<dyn Role>, Failure> {
-        Ok(Arc::new(Host::new(root, health)))
+        Ok(Arc::new(Host::new(root, state, health)))
     }
 }
 
@@ -69,14 +70,16 @@ pub(super) struct Host {
     root: Root,
     results: Results,
     readings: Mutex<Readings>,
+    troubled: Mutex<Troubled>,
 }
 
 impl Host {
-    pub(super) fn new(root: &Path, health: &Health) -> Host {
+    pub(super) fn new(root: &Path, state: &Path, health: &Health) -> Host {
         Host {
             root: Root::new(root),
             results: Results::new("host", health),
             readings: Mutex::default(),
+            troubled: Mutex::new(Troubled::load(state)),
         }
     }
 
@@ -102,6 +105,11 @@ impl Host {
         let disks = disks::read(&self.root)?;
         self.results.put(DISK_IO, "", now, disks::samples(&disks));
         lock(&self.readings).disks = Some((now, disks));
+
+        let arrays = arrays::read(&self.root)?;
+        self.results
+            .put(DISK_IO, "arrays", now, arrays::samples(&arrays));
+        lock(&self.readings).arrays = Some((now, arrays));
         Ok(())
     }
 
@@ -131,7 +139,7 @@ impl Host {
     }
 
     fn read_units(&self, now: Timestamp) -> Result<(), Failure> {
-        let units = units::read(&self.root, units::DEADLINE)?;
+        let units = units::read(&self.root, &mut lock(&self.troubled), units::DEADLINE, now)?;
         self.results.put(UNITS, "", now, units::samples(&units));
         lock(&self.readings).units = Some((now, units));
         Ok(())

@@ -5,7 +5,7 @@ use gjallarhorn_metrics::families;
 /// What a CPU can spend its time on, in the order of `parse::cpu_ticks`.
 pub(super) const MODES: [&str; 5] = ["user", "system", "idle", "iowait", "steal"];
 /// The states of a unit that have a sample.
-pub(super) const UNIT_STATES: [&str; 2] = ["failed", "activating"];
+pub(super) const UNIT_STATES: [&str; 3] = ["failed", "activating", "retrying"];
 
 families! {
     /// Always 1. The kernel's hostname, by which the rules find a node_exporter on the same host.
@@ -43,15 +43,18 @@ families! {
     /// seconds, otherwise 1.
     pub(crate) SYNCHRONISED = gauge "host_clock_synchronised" None [];
 
-    /// The services, mounts and timers that have failed, without transient units. No sample if
-    /// systemd cannot be asked.
+    /// The units that have failed, without those that are transient, masked or not found. No sample
+    /// if systemd cannot be asked.
     pub(crate) UNITS_FAILED = gauge "host_units_failed" None [];
-    /// 1 for a service, mount or timer that has failed or is starting. No sample in another state,
-    /// or for a transient unit.
+    /// 1 for a unit that has failed or is starting. A job that has failed before is `activating`
+    /// while it runs. `retrying`: it has failed again, and waits for its next restart.
     pub(crate) UNIT_STATE = gauge "host_unit_state" None [name, state: &UNIT_STATES];
     /// How often systemd has restarted a service that runs or is starting. No sample before the
     /// first restart, or for a transient unit.
     pub(crate) UNIT_RESTARTS = counter "host_unit_restarts_total" None [name];
+    /// 1 for a unit that has failed or was restarted within the last day, and is well now: a job
+    /// has succeeded, and any other unit is active.
+    pub(crate) UNIT_RECOVERED = gauge "host_unit_recovered" None [name];
 
     /// Always 1. The type of the file system at `/`. If it is ZFS, its space is that of its pool.
     pub(crate) ROOT = gauge "host_root_filesystem_info" None [fstype];
@@ -82,6 +85,8 @@ families! {
     pub(crate) WRITTEN = counter "host_disk_written_bytes_total" Bytes [device];
     /// The time in which a disk had at least one request to work on.
     pub(crate) BUSY = counter "host_disk_busy_seconds_total" Seconds [device];
+    /// How many members an array of md lacks, or is still filling. No sample for RAID 0.
+    pub(crate) MISSING_MEMBERS = gauge "host_raid_missing_members" None [device];
 
     /// Always 1. A network card and its hardware address.
     pub(crate) CARD = gauge "host_network_info" None [device, address];

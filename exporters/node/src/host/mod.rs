@@ -5,6 +5,7 @@
 //! parsers, and selects the mounts that are safe to ask. Each other module reads one source and
 //! makes its samples.
 
+mod arrays;
 mod clock;
 mod disks;
 mod explain;

@@ -19,7 +19,7 @@ impl Machine {
     fn new() -> Machine {
         let root = tempfile::tempdir().unwrap();
         Machine {
-            stage: Stage::new(Host::new(root.path(), &Health::new("test"))),
+            stage: Stage::new(Host::new(root.path(), root.path(), &Health::new("test"))),
             root,
         }
     }

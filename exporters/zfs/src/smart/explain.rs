@@ -36,13 +36,6 @@ pub(super) fn text(readings: Result<&Readings, &Failure>, now: u64) -> String {
     }
     for one in &readings.disks {
         disk(one, now, &mut out);
-        if one.missed_since().is_some() {
-            line(
-                "GONE",
-                "from its md array, which is not whole: cat /proc/mdstat",
-                &mut out,
-            );
-        }
     }
     for gone in readings
         .gone

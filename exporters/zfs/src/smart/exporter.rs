@@ -10,14 +10,14 @@ use gjallarhorn_metrics::Definition;
 use gjallarhorn_service::exporter::Exporter;
 use gjallarhorn_service::health::Health;
 use gjallarhorn_service::results::Results;
-use gjallarhorn_service::role::{Poll, Role};
+use gjallarhorn_service::role::{Poll, Role, Unread};
 use gjallarhorn_service::setup::{Setup, SetupError, Step};
 use gjallarhorn_service::{Failure, FailureKind, Timestamp};
 
 use super::config::Config;
 use super::families::TABLE;
 use super::observe::{self, Parsed};
-use super::readings::{Disk, Readings};
+use super::readings::{Disk, NO_SMARTCTL, Readings};
 
 /// The source of the file.
 pub(super) const TIMER: &str = "timer";
@@ -137,6 +137,20 @@ impl Role for Smart {
 
     fn polls(self: Arc<Self>) -> Vec<Poll> {
         vec![Poll::every(INTERVAL, TIMER, move |now| self.round(now)).also_reads(DISKS, INTERVAL)]
+    }
+
+    fn unread(&self, now: Timestamp) -> Vec<Unread> {
+        let rows = self.results.health(now);
+        let mut unread =
+            Vec::from_iter(rows.iter().filter(|row| row.has_failed()).map(Unread::from));
+        let readings = Readings::load(&self.root).unwrap_or_default();
+        if readings.disks.iter().any(Disk::lacks_smartctl) {
+            unread.push(Unread {
+                error: NO_SMARTCTL.to_owned(),
+                is_denied: false,
+            });
+        }
+        unread
     }
 
     fn explain(&self, now: Timestamp) -> String {

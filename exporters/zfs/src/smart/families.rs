@@ -18,6 +18,9 @@ families! {
     /// because that could wake it or keep it awake. `unsupported`: it has no SMART, or
     /// the host has no smartctl.
     pub STATE = gauge "smart_disk_state" None [serial, state: State::WORDS];
+    /// 1 for a disk that is not read because its host has no smartctl. No sample for a stick, a
+    /// card or a virtual disk, which have no SMART.
+    pub(crate) NO_SMARTCTL = gauge "smart_disk_lacks_smartctl" None [serial];
     /// When the disk was last read; no sample if never.
     pub READ = gauge "smart_disk_read_timestamp_seconds" Seconds [serial];
     /// When the timer first found the disk.

@@ -17,11 +17,9 @@ pub(super) type Parsed = (Disk, Result<Option<Reading>, Failure>);
 /// The samples of all disks at `now`, in seconds since 1970.
 pub(super) fn samples(disks: &[Parsed], gone: &[Disk], now: u64) -> Snapshot {
     let mut samples = Snapshot::builder(SERIES_LIMIT);
-    // A disk that is there again may still be missed in its array.
-    let all = || gone.iter().chain(disks.iter().map(|(disk, _)| disk));
-    let missed = all().filter_map(Disk::missed_since);
+    let missed = gone.iter().filter_map(Disk::missed_since);
     samples.push(&f::GONE_COUNT, [], missed.count() as u64);
-    for disk in all() {
+    for disk in gone {
         samples.push_some(&f::GONE, [&disk.serial, &disk.name], disk.missed_since());
     }
     for (disk, reading) in disks {
@@ -51,6 +49,9 @@ pub(super) fn samples(disks: &[Parsed], gone: &[Disk], now: u64) -> Snapshot {
             true,
         );
         samples.push(&f::STATE, [serial, state.word()], true);
+        if disk.lacks_smartctl() {
+            samples.push(&f::NO_SMARTCTL, [serial], true);
+        }
         samples.push(&f::FIRST_SEEN, [serial], disk.first_seen);
         samples.push_some(&f::READ, [serial], disk.read);
         if let Ok(Some(reading)) = reading {

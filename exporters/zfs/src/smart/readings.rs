@@ -13,6 +13,9 @@ use super::growth::Growth;
 use super::parse::{self, Errors, Problem, Reading, Unread};
 use crate::disks::Medium;
 
+/// Why no disk is read on a host without smartmontools.
+pub(super) const NO_SMARTCTL: &str =
+    "smartctl is not installed on the host. Run: sudo apt install smartmontools";
 /// The file, below the root of the host.
 pub(crate) const FILE: &str = "var/lib/gjallarhorn-smart/disks.json";
 /// The layout of the file.
@@ -110,7 +113,7 @@ pub(super) enum Stay {
     /// It is in no volume, was never read, or was replaced or excused.
     #[default]
     Free,
-    /// It is a member of a volume: of a RAID controller, md or LVM.
+    /// It is a member of a volume: of a RAID controller or of LVM.
     Fixed,
     /// It was a member, and the run at this time has not found it.
     Missed(u64),
@@ -257,6 +260,11 @@ impl Disk {
     /// Whether it has SMART, or may have.
     pub(super) fn is_watched(&self) -> bool {
         self.state != State::Unsupported || self.read.is_some()
+    }
+
+    /// Whether it was not read because the host has no smartctl.
+    pub(super) fn lacks_smartctl(&self) -> bool {
+        self.why == NO_SMARTCTL
     }
 
     /// Whether it is in a volume of a RAID controller.

@@ -12,6 +12,11 @@ use gjallarhorn_service::role::Role as _;
 use gjallarhorn_service::testing::Stage;
 use tokio::runtime::Runtime;
 
+use tokio::net::UnixStream;
+use zbus::Connection;
+use zbus::zvariant::OwnedObjectPath;
+
+use super::bus::{MANAGER_PATH, Row, SYSTEMD};
 use super::*;
 use crate::host::exporter::Host;
 
@@ -24,6 +29,10 @@ struct Fake {
     state: Option<&'static str>,
     restarts: u32,
     is_transient: bool,
+    load: &'static str,
+    has_timer: bool,
+    /// `Result`, `ExecMainCode` and `ExecMainStatus`.
+    last_run: (&'static str, i32, i32),
 }
 
 fn unit(name: &'static str, state: &'static str, substate: &'static str, restarts: u32) -> Fake {
@@ -33,6 +42,9 @@ fn unit(name: &'static str, state: &'static str, substate: &'static str, restart
         state: Some(state),
         restarts,
         is_transient: false,
+        load: "loaded",
+        has_timer: false,
+        last_run: ("success", 0, 0),
     }
 }
 
@@ -48,13 +60,17 @@ impl FakeManager {
         let mut rows = Vec::new();
         for (number, fake) in self.0.iter().enumerate() {
             let [state, substate] = fake.listed.map(str::to_owned);
-            if (states.contains(&state) || states.contains(&substate))
-                && patterns.iter().any(|end| fake.name.ends_with(&end[1..]))
+            let matches = |pattern: &String| match pattern.split_once('*') {
+                Some((start, end)) => fake.name.starts_with(start) && fake.name.ends_with(end),
+                None => fake.name == pattern,
+            };
+            if (states.is_empty() || states.contains(&state) || states.contains(&substate))
+                && patterns.iter().any(matches)
             {
                 rows.push((
                     fake.name.to_owned(),
                     String::new(),
-                    "loaded".to_owned(),
+                    fake.load.to_owned(),
                     state,
                     substate,
                     String::new(),
@@ -80,14 +96,56 @@ impl Fake {
     fn active_state(&self) -> &str {
         self.state.unwrap()
     }
+
+    #[zbus(property)]
+    fn triggered_by(&self) -> Vec<String> {
+        Vec::from_iter(self.has_timer.then(|| "nightly.timer".to_owned()))
+    }
 }
 
-struct FakeService(u32);
+struct FakeService(Fake);
 
 #[zbus::interface(name = "org.freedesktop.systemd1.Service")]
 impl FakeService {
     #[zbus(property)]
     fn n_restarts(&self) -> u32 {
+        self.0.restarts
+    }
+
+    #[zbus(property, name = "Type")]
+    #[expect(clippy::unused_self, reason = "a property is a method")]
+    fn kind(&self) -> &str {
+        "simple"
+    }
+
+    #[zbus(property)]
+    fn result(&self) -> &str {
+        self.0.last_run.0
+    }
+
+    #[zbus(property)]
+    fn exec_main_code(&self) -> i32 {
+        self.0.last_run.1
+    }
+
+    #[zbus(property)]
+    fn exec_main_status(&self) -> i32 {
+        self.0.last_run.2
+    }
+
+    #[zbus(property)]
+    #[expect(clippy::unused_self, reason = "a property is a method")]
+    fn success_exit_status(&self) -> (Vec<i32>, Vec<i32>) {
+        (vec![3], Vec::new())
+    }
+}
+
+struct FakeSocket(bool);
+
+#[zbus::interface(name = "org.freedesktop.systemd1.Socket")]
+impl FakeSocket {
+    #[zbus(property)]
+    fn accept(&self) -> bool {
         self.0
     }
 }
@@ -103,7 +161,7 @@ impl Bus {
         let root = tempfile::tempdir().unwrap();
         let folder = root.path().display();
         let config = format!(
-            "<busconfig><listen>unix:path={folder}/{SOCKET}</listen><auth>EXTERNAL</auth>
+            "<busconfig><listen>unix:path={folder}/{BUS_FILE}</listen><auth>EXTERNAL</auth>
              <servicedir>{folder}/services</servicedir><policy context='default'><allow own='*'/>
              <allow send_destination='*'/><allow receive_sender='*'/>{rule}</policy></busconfig>"
         );
@@ -127,7 +185,7 @@ impl Bus {
     fn systemd(&self, units: &[Fake]) -> (Connection, Runtime) {
         let runtime = Runtime::new().unwrap();
         let connection = runtime.block_on(async {
-            let stream = UnixStream::connect(self.root.path().join(SOCKET)).await;
+            let stream = UnixStream::connect(self.root.path().join(BUS_FILE)).await;
             let mut builder = zbus::connection::Builder::unix_stream(stream.unwrap())
                 .name(SYSTEMD)?
                 .serve_at(MANAGER_PATH, FakeManager(units.to_vec()))?;
@@ -136,7 +194,11 @@ impl Bus {
                     builder = builder.serve_at(object(number), *fake)?;
                 }
                 if fake.state.is_some() && fake.name.ends_with(".service") {
-                    builder = builder.serve_at(object(number), FakeService(fake.restarts))?;
+                    builder = builder.serve_at(object(number), FakeService(*fake))?;
+                }
+                if fake.name.ends_with(".socket") {
+                    let accepts = fake.name == "agent.socket";
+                    builder = builder.serve_at(object(number), FakeSocket(accepts))?;
                 }
             }
             builder.build().await
@@ -146,7 +208,11 @@ impl Bus {
 
     /// The samples about units, and the text of `explain`.
     fn read(&self) -> (Vec<String>, String) {
-        let stage = Stage::new(Host::new(self.root.path(), &Health::new("test")));
+        let stage = Stage::new(Host::new(
+            self.root.path(),
+            self.root.path(),
+            &Health::new("test"),
+        ));
         let now = Timestamp::now();
         drop(stage.round("units", now));
         let page = stage.page(now);
@@ -159,13 +225,18 @@ impl Bus {
     /// Why a service on the host itself cannot read the units.
     fn failure_on_host(&self) -> Failure {
         let root = Root::new(self.root.path()).made_own();
-        read(&root, DEADLINE).err().unwrap()
+        failure_below(&root, self.root.path(), DEADLINE)
     }
 
     fn stop(&mut self) {
         drop(self.daemon.kill());
         drop(self.daemon.wait());
     }
+}
+
+fn failure_below(root: &Root, state: &Path, deadline: Duration) -> Failure {
+    let outcome = read(root, &mut Troubled::load(state), deadline, Timestamp::now());
+    outcome.err().unwrap()
 }
 
 impl Drop for Bus {
@@ -218,6 +289,82 @@ fn only_lasting_units_that_fail_start_or_restart_have_samples() {
 
 #[test]
 #[ignore = "needs dbus-daemon"]
+fn a_socket_counts_its_connections_are_one_unit_and_a_unit_that_cannot_start_is_left_out() {
+    let bus = Bus::start("");
+    let failed = |name| unit(name, "failed", "failed", 0);
+    let _systemd = bus.systemd(&[
+        failed("ssh.socket"),
+        unit("agent.socket", "active", "listening", 0),
+        failed("agent@3-127.0.0.1:6556-127.0.0.1:38426.service"),
+        failed("agent@4-127.0.0.1:6556-127.0.0.1:38430.service"),
+        failed("postgresql@15-main.service"),
+        Fake {
+            load: "not-found",
+            ..failed("old.timer")
+        },
+        Fake {
+            load: "masked",
+            ..failed("openipmi.service")
+        },
+        Fake {
+            last_run: ("exit-code", EXITED, 1),
+            ..unit("slow.service", "activating", "auto-restart", 1)
+        },
+    ]);
+
+    for _restart in 0..2 {
+        assert_eq!(
+            bus.read().0,
+            [
+                r#"host_unit_restarts_total{name="slow.service"} 1"#,
+                r#"host_unit_state{name="agent@*.service",state="failed"} 1"#,
+                r#"host_unit_state{name="postgresql@15-main.service",state="failed"} 1"#,
+                r#"host_unit_state{name="slow.service",state="activating"} 1"#,
+                r#"host_unit_state{name="slow.service",state="retrying"} 1"#,
+                r#"host_unit_state{name="ssh.socket",state="failed"} 1"#,
+                "host_units_failed 3",
+            ]
+        );
+    }
+}
+
+#[test]
+#[ignore = "needs dbus-daemon"]
+fn a_job_has_recovered_when_it_has_succeeded_and_a_service_when_it_runs() {
+    let (running, ended) = (["active", "running"], ["inactive", "dead"]);
+    let [attempt, recovered] = ["host_unit_state", "host_unit_recovered"].map(Some);
+    for (has_timer, [state, detail], last_run, family) in [
+        (true, running, ("success", 0, 0), attempt),
+        (true, ended, ("success", EXITED, 0), recovered),
+        (true, ended, ("success", EXITED, 3), recovered),
+        // After a boot, after `reset-failed`, and after `stop`.
+        (true, ended, ("success", 0, 0), None),
+        (true, ended, ("success", EXITED, 1), None),
+        (true, ended, ("success", 2, 15), None),
+        (false, running, ("success", 0, 0), recovered),
+        (false, ended, ("success", EXITED, 0), None),
+    ] {
+        let bus = Bus::start("");
+        let failed = bus.systemd(&[unit("job.service", "failed", "failed", 0)]);
+        bus.read();
+        failed.1.block_on(failed.0.release_name(SYSTEMD)).unwrap();
+
+        let now = unit("job.service", state, detail, 0);
+        let _systemd = bus.systemd(&[Fake {
+            has_timer,
+            last_run,
+            ..now
+        }]);
+        let (samples, _) = bus.read();
+        let found = samples
+            .iter()
+            .find_map(|line| Some(line.split_once('{')?.0));
+        assert_eq!(found, family, "{has_timer} {state} {last_run:?}");
+    }
+}
+
+#[test]
+#[ignore = "needs dbus-daemon"]
 fn a_unit_that_vanishes_after_the_list_is_left_out() {
     let bus = Bus::start("");
     let then = |state, fake| Fake { state, ..fake };
@@ -241,7 +388,7 @@ fn without_systemd_or_without_a_bus_the_units_are_absent() {
     bus.stop();
     assert_eq!(bus.failure_on_host().kind, FailureKind::Absent);
 
-    std::fs::remove_file(bus.root.path().join(SOCKET)).unwrap();
+    std::fs::remove_file(bus.root.path().join(BUS_FILE)).unwrap();
     assert_eq!(bus.failure_on_host().kind, FailureKind::Absent);
     assert!(bus.read().1.contains("mount the host's /run/dbus"));
 }
@@ -275,19 +422,28 @@ fn a_refusal_is_a_fault_on_a_host_and_not_in_a_container() {
 fn a_bus_that_says_nothing_is_given_up() {
     let root = tempfile::tempdir().unwrap();
     std::fs::create_dir_all(root.path().join("run/dbus")).unwrap();
-    let _silent = UnixListener::bind(root.path().join(SOCKET)).unwrap();
-    let outcome = read(&Root::new(root.path()), Duration::from_millis(50));
-    assert_eq!(outcome.err().unwrap().kind, FailureKind::Timeout);
+    let _silent = UnixListener::bind(root.path().join(BUS_FILE)).unwrap();
+    let failure = failure_below(
+        &Root::new(root.path()),
+        root.path(),
+        Duration::from_millis(50),
+    );
+    assert_eq!(failure.kind, FailureKind::Timeout);
 }
 
 #[test]
 #[ignore = "needs dbus-daemon"]
 fn too_many_units_are_not_asked() {
     let bus = Bus::start("");
-    let many = Fake {
+    let worker = |number| Fake {
         state: None,
-        ..unit("worker.service", "active", "running", 0)
+        ..unit(
+            format!("worker{number}.service").leak(),
+            "active",
+            "running",
+            0,
+        )
     };
-    let _systemd = bus.systemd(&vec![many; UNITS_LIMIT + 1]);
+    let _systemd = bus.systemd(&Vec::from_iter((0..=UNITS_LIMIT).map(worker)));
     assert_eq!(bus.failure_on_host().kind, FailureKind::Oversized);
 }

@@ -94,113 +94,30 @@ fn a_disk_in_no_volume_and_an_ignored_one_are_not_missed_and_replace_none() {
 }
 
 #[test]
-fn a_member_of_md_or_lvm_is_missed_also_below_luks() {
-    for volume in ["md0", "dm-0", "dm-1"] {
+fn a_member_of_lvm_is_missed_also_below_luks_and_one_of_md_is_left_to_the_host_role() {
+    for (volume, missed) in [("dm-0", 1), ("dm-1", 1), ("md0", 0)] {
         let mut machine = perc();
         machine.write("sys/class/block/dm-1/dm/uuid", "CRYPT-LUKS2-4f1c\n");
         machine.write("sys/class/block/dm-1/holders/dm-0", "");
+        machine.write("sys/class/block/md0/holders/dm-0", "");
         machine.plug("sdb", &hard_disk("SATA0001", 0));
         machine.join("sdb", volume);
         machine.missed();
         machine.unplug("sdb");
-        assert_eq!(machine.missed(), ["SATA0001"], "{volume}");
+        assert_eq!(machine.missed().len(), missed, "{volume}");
     }
 }
 
 #[test]
-fn a_new_member_of_md_counts_when_the_array_is_whole() {
+fn without_smartctl_a_disk_says_so_and_a_stick_does_not() {
     let mut machine = Machine::new();
-    for (name, serial) in [("sda", "SATA0001"), ("sdb", "SATA0002")] {
-        machine.plug(name, &hard_disk(serial, 0));
-        machine.join(name, "md0");
-    }
-    machine.missed();
-    machine.unplug("sdb");
-    machine.write("sys/class/block/md0/md/degraded", "1\n");
-    machine.plug("sdc", &hard_disk("SATA0003", 0));
-    machine.join("sdc", "md0");
-    assert_eq!(machine.missed(), ["SATA0002"]);
-    machine.run(5 * 86_400);
-    machine.write("sys/class/block/md0/md/degraded", "0\n");
-    assert_eq!(machine.missed(), [""; 0]);
-}
-
-#[test]
-fn a_member_of_md_that_is_connected_again_is_missed_until_the_array_is_whole() {
-    for is_seen_away in [true, false] {
-        let mut machine = Machine::new();
-        for (name, serial) in [("sda", "SATA0001"), ("sdb", "SATA0002")] {
-            machine.plug(name, &hard_disk(serial, 0));
-            machine.join(name, "md0");
-        }
-        machine.missed();
-        machine.unplug("sdb");
-        machine.write("sys/class/block/md0/md/degraded", "1\n");
-        if is_seen_away {
-            machine.missed();
-        }
-        machine.plug("sdc", &hard_disk("SATA0002", 0));
-        assert_eq!(machine.missed(), ["SATA0002"]);
-        assert!(machine.explain().contains("from its md array"));
-        machine.join("sdc", "md0");
-        assert_eq!(machine.missed(), ["SATA0002"]);
-        machine.write("sys/class/block/md0/md/degraded", "0\n");
-        assert_eq!(machine.missed(), [""; 0]);
-    }
-}
-
-/// Two disks with their first partitions in md0, and their second in md1, before the first run.
-fn mirrors() -> Machine {
-    let machine = Machine::new();
-    for (name, serial) in [("sda", "SATA0001"), ("sdb", "SATA0002")] {
-        machine.plug(name, &hard_disk(serial, 0));
-        machine.join(name, "md0");
-        machine.write(&format!("sys/class/block/{name}/{name}2/partition"), "2");
-        machine.write(&format!("sys/class/block/{name}2/holders/md1"), "");
-    }
-    machine
-}
-
-impl Machine {
-    /// Sets what md1 says of its member sdb2, and how many members it lacks.
-    fn md_says(&self, state: &str, lacking: u8) {
-        self.write(
-            "sys/class/block/md1/md/dev-sdb2/state",
-            &format!("{state}\n"),
-        );
-        self.write("sys/class/block/md1/md/degraded", &format!("{lacking}\n"));
-    }
-}
-
-#[test]
-fn a_member_that_md_has_thrown_out_is_missed_until_the_array_is_whole() {
-    for (state, was_seen_before) in [("faulty", true), ("faulty,write_error", false)] {
-        let mut machine = mirrors();
-        if was_seen_before {
-            assert_eq!(machine.missed(), [""; 0]);
-        }
-        machine.md_says(state, 1);
-        assert_eq!(machine.missed(), ["SATA0002"], "{state}");
-        assert!(machine.explain().contains("from its md array"));
-        // It was added again, and is being filled.
-        machine.md_says("spare", 1);
-        assert_eq!(machine.missed(), ["SATA0002"], "{state}");
-        machine.md_says("in_sync", 0);
-        assert_eq!(machine.missed(), [""; 0], "{state}");
-    }
-}
-
-#[test]
-fn a_spare_and_a_member_that_is_rebuilt_are_not_missed() {
-    // md calls a member a spare until it is filled.
-    for (state, lacking) in [("spare", 0), ("spare", 1), ("in_sync,write_mostly", 1)] {
-        let mut machine = mirrors();
-        machine.missed();
-        machine.md_says(state, lacking);
-        assert_eq!(machine.missed(), [""; 0], "{state}");
-        machine.unplug("sdb");
-        assert_eq!(machine.missed(), ["SATA0002"], "{state}");
-    }
+    machine.version = None;
+    machine.plug("sda", &hard_disk("SATA0001", 0));
+    machine.block("sdb", "usb2/9:0:0:0", "STICK001");
+    machine.write("sys/class/block/sdb/removable", "1\n");
+    machine.run(0);
+    let lacking = machine.samples("smart_disk_lacks_smartctl");
+    assert_eq!(lacking, [r#"{serial="SATA0001"} 1"#]);
 }
 
 #[test]

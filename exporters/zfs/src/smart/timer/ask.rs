@@ -121,6 +121,9 @@ impl Run<'_> {
 
     /// Reads a disk if that is possible now.
     pub(super) fn ask(&self, device: &Device, known: Option<&Disk>) -> Outcome {
+        if !self.has_smartctl && device.lacks_smart() {
+            return Outcome::Left(State::Unsupported, Unread::Unsupported.to_string());
+        }
         if !self.has_smartctl {
             return Outcome::Left(State::Unsupported, super::NO_SMARTCTL.to_owned());
         }

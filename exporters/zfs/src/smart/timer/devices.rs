@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use gjallarhorn_host::root::Root;
 
-use super::volumes::{self, Membership, text};
+use super::volumes::{self, text};
 use crate::disks::{Host, Identity, Medium};
 use crate::smart::parse::Scan;
 use crate::smart::readings::Disk;
@@ -13,6 +13,8 @@ use crate::smart::readings::Disk;
 /// on the others.
 const DISKS_PER_CHANNEL: u32 = 128;
 const PHYSICAL_CHANNELS: u32 = 2;
+/// Words in the models of the disks of QEMU, VirtualBox, VMware and Hyper-V.
+const VIRTUAL: [&str; 3] = ["qemu", "vbox", "virtual"];
 
 /// A disk, before it is asked.
 #[derive(Clone, Debug, Default)]
@@ -33,10 +35,20 @@ pub(super) struct Device {
     pub(super) is_usb: bool,
     /// Whether it is a stick or a card.
     pub(super) is_removable: bool,
-    /// Whether it is a member of a volume of a RAID controller, of md or of LVM.
-    pub(super) membership: Membership,
+    /// Whether it is a member of a volume of a RAID controller or of LVM.
+    pub(super) is_member: bool,
     /// Whether the kernel has suspended it. To open it would wake it.
     pub(super) is_suspended: bool,
+}
+
+impl Device {
+    /// Whether the kernel's facts show that it has no SMART: it is a stick, a card or a virtual
+    /// disk.
+    pub(super) fn lacks_smart(&self) -> bool {
+        let model = self.identity.model.as_deref().unwrap_or_default();
+        let model = model.to_lowercase();
+        self.is_removable || VIRTUAL.iter().any(|word| model.contains(word))
+    }
 }
 
 /// The place of a block device on a MegaRAID controller.
@@ -86,7 +98,9 @@ fn block_device(root: &Root, name: &str, identity: &Identity, boot: &str) -> Dev
     Device {
         name: name.to_owned(),
         key,
-        membership: volumes::membership(root, name, is_usb),
+        // udev activates LVM on each USB disk that is plugged in, also on one that is only
+        // visiting.
+        is_member: !is_usb && volumes::is_member(root, name),
         path: format!("/dev/{name}"),
         kind: None,
         identity: identity.clone(),
@@ -118,9 +132,7 @@ fn nvme(root: &Root, name: &str, host: &Host) -> Option<Device> {
             file("address").unwrap_or_default()
         ),
         path: format!("/dev/{name}"),
-        membership: drive
-            .map(|drive| volumes::membership(root, &drive.device, false))
-            .unwrap_or_default(),
+        is_member: drive.is_some_and(|drive| volumes::is_member(root, &drive.device)),
         identity: Identity {
             serial,
             model: file("model"),
@@ -172,7 +184,7 @@ fn behind_raid(host: u32, disk: u32, places: &[RaidPlace]) -> Option<Device> {
         key: format!("megaraid,{disk} {host}"),
         path: format!("/dev/bus/{host}"),
         kind: Some(format!("megaraid,{disk}")),
-        membership: Membership::Member,
+        is_member: true,
         blocks: places()
             .filter(|place| place.disk.is_none())
             .map(|place| place.block.clone())

@@ -4,7 +4,6 @@ use gjallarhorn_text::shell::argument;
 
 use super::ask::{Outcome, Run};
 use super::devices::Device;
-use super::volumes::{self, Membership};
 use crate::disks::{Bays, Identity, Medium, Names};
 use crate::smart::parse::{self, Answer, Unread};
 use crate::smart::readings::{Disk, State, Stay};
@@ -46,24 +45,13 @@ pub(super) fn disk(run: &Run<'_>, device: &Device, outcome: Outcome, earlier: &[
     }
     disk.medium = disk.medium.or(device.identity.medium);
     // Pools and `/etc/fstab` tell of the other disks.
-    let is_fixed = disk.read.is_some() && device.membership == Membership::Member;
+    let is_fixed = disk.read.is_some() && device.is_member;
     // The disks of the first run have replaced none.
     let came_later = earlier.iter().any(|old| old.first_seen < disk.first_seen);
     if is_fixed && came_later && disk.stay == Stay::Free {
         disk.joined = Some(run.now);
     }
-    // md does not take a member back by itself. A disk that has dropped out may be there again.
-    let has_dropped_out = device.membership == Membership::ThrownOut
-        || disk.missed_since().is_some()
-        || (disk.stay == Stay::Fixed && device.membership != Membership::Member);
-    disk.stay =
-        if has_dropped_out && !disk.is_behind_controller() && volumes::is_any_degraded(run.root) {
-            Stay::Missed(disk.missed_since().unwrap_or(run.now))
-        } else if is_fixed {
-            Stay::Fixed
-        } else {
-            Stay::Free
-        };
+    disk.stay = if is_fixed { Stay::Fixed } else { Stay::Free };
     let kind = disk
         .kind
         .as_ref()

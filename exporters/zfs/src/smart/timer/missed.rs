@@ -3,7 +3,6 @@
 
 use super::ask::{Run, is_serial};
 use super::devices::Device;
-use super::volumes;
 use crate::smart::readings::{Disk, Stay};
 
 /// In a planned change, the new disk joins at most so many seconds before the old one leaves.
@@ -28,10 +27,6 @@ pub(super) fn update(run: &Run<'_>, gone: &mut [Disk], present: &mut [Disk], dev
         }
     }
     for old in gone.iter_mut().filter(|old| old.missed_since().is_some()) {
-        // md says itself whether the new disk has made up for the old one.
-        if !old.is_behind_controller() && volumes::is_any_degraded(run.root) {
-            continue;
-        }
         if let Some(new) = present.iter_mut().find(|new| replaces(new, old)) {
             new.joined = None;
             old.stay = Stay::Free;

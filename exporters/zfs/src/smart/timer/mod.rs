@@ -21,11 +21,12 @@ use gjallarhorn_service::{Failure, FailureKind, Timestamp};
 
 use super::config::Config;
 use super::parse::{self, Scan};
+pub(super) use super::readings::NO_SMARTCTL;
 use super::readings::{self, Disk, FILE, Readings, State, VERSION};
 use crate::disks::Bays;
 use ask::{Outcome, Run, is_named, is_serial};
 use devices::Device;
-pub(super) use smartctl::{NO_SMARTCTL, Tools};
+pub(super) use smartctl::Tools;
 
 /// So many disks are asked at the same time, so that some that hang do not use up the time of the
 /// run.

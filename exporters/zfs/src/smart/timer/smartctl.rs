@@ -6,15 +6,13 @@ use std::sync::mpsc;
 use std::thread;
 use std::time::Duration;
 
+use crate::smart::readings::NO_SMARTCTL;
+
 /// A disk that is failing can take long to answer.
 const DEADLINE: Duration = Duration::from_secs(60);
 const PAUSE: Duration = Duration::from_secs(1);
 /// The largest output. The usual one has 10 KiB.
 const LIMIT: u64 = 64 * 1024;
-
-/// Why there is no output on a host without the program.
-pub(in crate::smart) const NO_SMARTCTL: &str =
-    "smartctl is not installed on the host. Run: sudo apt install smartmontools";
 
 /// What the timer does besides reading files. Tests use a fake.
 pub(in crate::smart) trait Tools: Sync {
