@@ -356,6 +356,7 @@ alerts:
           backup_last_success_timestamp_seconds == 0
           and on (job, instance, target, item) backup_lost_total > 0
           unless on (job, instance, target, item) gjallarhorn:term:unscheduled
+          unless on (job, instance, target, item) backup_overwritten_timestamp_seconds
           # What keeps it firing.
           or on (job, instance, target, item) (backup_last_success_timestamp_seconds == 0 unless on (job, instance, target, item) gjallarhorn:term:unscheduled)
           and on (job, instance, target, item) (gjallarhorn:held{alertname="BackupLost",severity="critical"} >= <<for_seconds>> or gjallarhorn:held{alertname="BackupLost",severity="critical"} and on (alert_id) (gjallarhorn:alert:open{alertname="BackupLost",severity="critical"} and <<fired>>)),
@@ -370,7 +371,7 @@ alerts:
         label_join(
           # The fault.
           increase(backup_lost_total[1d]) > 0
-          and on (job, instance, target, item) (backup_last_success_timestamp_seconds or backup_not_known_timestamp_seconds) > 0
+          and on (job, instance, target, item) ((backup_last_success_timestamp_seconds or backup_not_known_timestamp_seconds) > 0) < max_over_time(backup_last_success_timestamp_seconds[1d])
           unless on (job, instance, target, item) backup_history_lost_seconds > 0
           # What keeps it firing.
           or on (job, instance, target, item) (
@@ -428,6 +429,7 @@ alerts:
           and on (job, instance, target, item) backup_last_success_timestamp_seconds == 0
           and on (job, instance, target, item) backup_deadline_timestamp_seconds
           unless on (job, instance, target, item) backup_paused == 1
+          unless on (job, instance, target, item) backup_overwritten_timestamp_seconds
           and on (job, instance, target, item) backup_lost_total == 0
           and on (job, instance, target, item) backup_deadline_timestamp_seconds < time()
           unless on (job, instance, target, item) gjallarhorn:term:told_as_missing
@@ -437,6 +439,7 @@ alerts:
             and on (job, instance, target, item) backup_last_success_timestamp_seconds == 0
             and on (job, instance, target, item) backup_deadline_timestamp_seconds
             unless on (job, instance, target, item) backup_paused == 1
+            unless on (job, instance, target, item) backup_overwritten_timestamp_seconds
             unless on (job, instance, target, item) gjallarhorn:term:told_as_missing
           )
           and on (job, instance, target, item) (gjallarhorn:held{alertname="BackupNeverSucceeded"} >= <<for_seconds>> or gjallarhorn:held{alertname="BackupNeverSucceeded"} and on (alert_id) (gjallarhorn:alert:open{alertname="BackupNeverSucceeded"} and <<fired>>)),
@@ -471,7 +474,7 @@ alerts:
       observed: |-
         label_join(
           # The fault.
-          time() - ((backup_last_success_timestamp_seconds or backup_not_known_timestamp_seconds) > 0)
+          time() - ((backup_last_success_timestamp_seconds or backup_not_known_timestamp_seconds) > 0 or backup_overwritten_timestamp_seconds)
           and on (job, instance, target, item) backup_deadline_timestamp_seconds < time()
           unless on (job, instance, target, item) backup_paused == 1
           # What keeps it firing.
@@ -1606,6 +1609,16 @@ alerts:
     rules:
     - severity: warning
       wait: 120
+  HostRaidDegraded:
+    set: essential
+    file: host-health
+    host_label: instance
+    tile: '{device} lacks a disk'
+    placeholders:
+      ARRAY: device
+    rules:
+    - severity: warning
+      wait: 300
   HostRebootLoop:
     set: essential
     file: host-health
@@ -1727,23 +1740,35 @@ alerts:
         label_join(
           # The fault.
           max by (job, instance, name) (
-            node_systemd_unit_state{state="failed",name=~".+[.](service|mount|timer)",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service"} == 1
-            or host_unit_state{state="failed",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service"}
-            or 2 * (host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"} and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[1h]) >= 3 and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[4m]) > 0) ^ 0
+            node_systemd_unit_state{state="failed",name=~".+[.](service|socket|mount|timer)",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online(@.*)?|run-[pru][0-9a-fi-]+)[.]service"} == 1
+            unless on (instance) host_units_failed
+            or host_unit_state{state="failed",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online(@.*)?|run-[pru][0-9a-fi-]+)[.]service"}
+            or 2 * host_unit_state{state="retrying",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online(@.*)?|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}
+            or 2 * (host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online(@.*)?|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"} and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online(@.*)?|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[1h]) >= 3 and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online(@.*)?|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[20m]) > 0 and (increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online(@.*)?|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[4m]) > 0 or increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online(@.*)?|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[20m] offset 20m) > 0)) ^ 0
           )
           # What keeps it firing.
           or on (job, instance, name) (
             max by (job, instance, name) (gjallarhorn:last{alertname="HostUnitFailed"} and on (job, instance, name) (node_systemd_unit_state{state="activating"} == 1 or host_unit_state{state="activating"}
-            or host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"} and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[1h]) >= 3 and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[8m]) > 0))
+            or host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online(@.*)?|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"} and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online(@.*)?|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[1h]) >= 3 and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online(@.*)?|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[20m]) > 0))
           )
           and on (job, instance, name) (gjallarhorn:held{alertname="HostUnitFailed"} >= <<for_seconds>> or gjallarhorn:held{alertname="HostUnitFailed"} and on (alert_id) (gjallarhorn:alert:open{alertname="HostUnitFailed"} and <<fired>>)),
           "alert_id", "/", "job", "instance", "name"
         )
         # The data that shows health.
-        or gjallarhorn:current{alertname="HostUnitFailed"}
+        or (
+          label_replace((
+            gjallarhorn:current{alertname="HostUnitFailed"}
+            and on (job, instance) host_units_failed unless on (job, instance, name) host_unit_recovered
+            or gjallarhorn:current{alertname="HostUnitFailed"} and on (alert_id) 0 * gjallarhorn:current{alertname="HostUnitFailed"} + on (alert_id) group_left () max by (alert_id) (time() + 30 - gjallarhorn:alert:open{alertname="HostUnitFailed"})
+            > on (instance) group_left () min by (instance) (host_boot_age_seconds or node_time_seconds - node_boot_time_seconds)
+            unless on (job, instance) host_units_failed
+            unless on (job, instance, name) node_systemd_unit_state{state="active"} == 1
+          ), "alert_state", "unproven", "", "")
+          or on (alert_id) gjallarhorn:current{alertname="HostUnitFailed"}
+        )
         and on (job, instance) (node_systemd_unit_state{state="failed"} or host_units_failed)
-        unless on (job, instance, name) (node_systemd_unit_state{state="activating"} == 1 or host_unit_state{state="activating"}
-        or host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"} and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[1h]) >= 3 and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[8m]) > 0)
+        unless on (instance, name) (node_systemd_unit_state{state="activating"} == 1 or host_unit_state{state="activating"}
+        or host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online(@.*)?|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"} and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online(@.*)?|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[1h]) >= 3 and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online(@.*)?|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[20m]) > 0)
   HostnameChanged:
     set: essential
     file: watching
@@ -2205,7 +2230,13 @@ alerts:
           "alert_id", "/", "job", "instance", "fan"
         )
         # The data that shows health.
-        or gjallarhorn:current{alertname="PiFanStalled"}
+        or (
+          label_replace((
+            gjallarhorn:current{alertname="PiFanStalled"}
+            and on (job, instance, fan) (rpi_fan_stalled unless rpi_fan_rpm > 0)
+          ), "alert_state", "unproven", "", "")
+          or on (alert_id) gjallarhorn:current{alertname="PiFanStalled"}
+        )
         and on (job, instance, fan) (rpi_fan_stalled)
   PiHot:
     set: optional
@@ -2956,12 +2987,16 @@ alerts:
           # The fault.
           max by (job, instance, id, name, type) (
             ipmi_sensor_state{type=~"Power Supply|Fan|Battery|Drive Slot"} >= 0
+            # For memory, "warning" is an error that was corrected.
+            or floor(ipmi_sensor_state{type="Memory"} / 2) >= 0
             or label_replace(ipmi_fan_speed_state >= 0, "type", "Fan", "", "")
           ) > 0
           unless on (job, instance, id, name) (
             ipmi_sensor_state{name=~"(?i).*redund.*"}
             and on (job, instance, type) (max by (job, instance, id, name, type) (
               ipmi_sensor_state{type=~"Power Supply|Fan|Battery|Drive Slot"} >= 0
+              # For memory, "warning" is an error that was corrected.
+              or floor(ipmi_sensor_state{type="Memory"} / 2) >= 0
               or label_replace(ipmi_fan_speed_state >= 0, "type", "Fan", "", "")
             ) > 0 unless on (job, instance, id, name) ipmi_sensor_state{name=~"(?i).*redund.*"})
           )
@@ -2969,6 +3004,8 @@ alerts:
           or on (job, instance, id, name) (
             max by (job, instance, id, name, type) (
               ipmi_sensor_state{type=~"Power Supply|Fan|Battery|Drive Slot"} >= 0
+              # For memory, "warning" is an error that was corrected.
+              or floor(ipmi_sensor_state{type="Memory"} / 2) >= 0
               or label_replace(ipmi_fan_speed_state >= 0, "type", "Fan", "", "")
             ) > 0
           )
@@ -2976,10 +3013,18 @@ alerts:
           "alert_id", "/", "job", "instance", "id", "name"
         )
         # The data that shows health.
-        or gjallarhorn:current{alertname="ServerPartFailed"}
+        or (
+          label_replace((
+            gjallarhorn:current{alertname="ServerPartFailed"}
+            and on (job, instance, id, name) (ipmi_sensor_state{type="Memory"})
+          ), "alert_state", "unproven", "", "")
+          or on (alert_id) gjallarhorn:current{alertname="ServerPartFailed"}
+        )
         and on (job, instance, id, name) (
           max by (job, instance, id, name, type) (
             ipmi_sensor_state{type=~"Power Supply|Fan|Battery|Drive Slot"} >= 0
+            # For memory, "warning" is an error that was corrected.
+            or floor(ipmi_sensor_state{type="Memory"} / 2) >= 0
             or label_replace(ipmi_fan_speed_state >= 0, "type", "Fan", "", "")
           )
         )
@@ -3076,7 +3121,13 @@ alerts:
           "alert_id", "/", "job", "instance", "serial"
         )
         # The data that shows health.
-        or gjallarhorn:current{alertname="SmartDiskGone"}
+        or (
+          label_replace((
+            gjallarhorn:current{alertname="SmartDiskGone"}
+            and on (job, instance, serial) (smart_disk_info{device=~"megaraid.*"})
+          ), "alert_state", "unproven", "", "")
+          or on (alert_id) gjallarhorn:current{alertname="SmartDiskGone"}
+        )
         and on (job, instance, serial) (smart_disk_info)
   SmartDiskHot:
     set: essential
@@ -3838,17 +3889,27 @@ alerts:
       observed: |-
         label_join(
           # The fault.
-          gjallarhorn:term:websites == 0
+          (gjallarhorn:term:websites or max by (target) (0 * house_website_login_only and on (job, instance, target) house_website_status >= 400)
+          and on (target) max_over_time(gjallarhorn:term:websites[1d]) == 1) == 0
           unless on ()
           min(max by (layer) (house_probe_success{layer=~"internet|dns"} or probe_success{layer=~"internet|dns"})) == 0
           # What keeps it firing.
-          or on (target) (gjallarhorn:term:websites == 0)
+          or on (target) (
+            (gjallarhorn:term:websites or max by (target) (0 * house_website_login_only and on (job, instance, target) house_website_status >= 400)
+            and on (target) max_over_time(gjallarhorn:term:websites[1d]) == 1) == 0
+          )
           and on (target) (gjallarhorn:held{alertname="WebsiteDown"} >= <<for_seconds>> or gjallarhorn:held{alertname="WebsiteDown"} and on (alert_id) (gjallarhorn:alert:open{alertname="WebsiteDown"} and <<fired>>)),
           "alert_id", "/", "target"
         )
         # The data that shows health.
-        or gjallarhorn:current{alertname="WebsiteDown"}
-        and on (target) (gjallarhorn:term:websites)
+        or (
+          label_replace((
+            gjallarhorn:current{alertname="WebsiteDown"}
+            and on (target) (house_website_login_only unless on (target) gjallarhorn:term:websites)
+          ), "alert_state", "unproven", "", "")
+          or on (alert_id) gjallarhorn:current{alertname="WebsiteDown"}
+        )
+        and on (target) (gjallarhorn:term:websites or house_website_login_only)
         unless on (target) (
           resets((gjallarhorn:term:websites)[10m:15s]) > 0 and min_over_time((gjallarhorn:term:websites)[3m:15s]) == 0
           or resets((gjallarhorn:term:websites)[1h:1m]) >= 3 and avg_over_time((gjallarhorn:term:websites > bool 0)[1h:1m]) < 0.5
@@ -3870,7 +3931,7 @@ alerts:
       observed: |-
         label_join(
           # The fault.
-          zfs_pool_data_errors > 0 unless on (job, instance, pool) max_over_time(zfs_pool_state{state="suspended"}[5m]) == 1
+          zfs_pool_data_errors > 0 unless on (job, instance, pool) gjallarhorn:term:urgent:suspended_at
           # What keeps it firing.
           or on (job, instance, pool) (zfs_pool_data_errors > 0)
           and on (job, instance, pool) (gjallarhorn:held{alertname="ZfsDataErrors"} >= <<for_seconds>> or gjallarhorn:held{alertname="ZfsDataErrors"} and on (alert_id) (gjallarhorn:alert:open{alertname="ZfsDataErrors"} and <<fired>>)),
@@ -4541,6 +4602,31 @@ alerts:
       wait: 10800
       annotations:
         summary: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }} has not resilvered anything for <<for_words>>. Check dmesg -T'
+  ZfsScrubNeeded:
+    set: essential
+    file: zfs
+    host_label: instance
+    subject:
+      kind: pool
+      label: pool
+    tile: needs a scrub
+    placeholders:
+      POOL: pool
+    rules:
+    - severity: warning
+      wait: 0
+      observed: |-
+        label_join(
+          # The fault.
+          zfs_pool_data_errors > 0 and on (job, instance, pool) gjallarhorn:term:urgent:suspended_at < time() - 300
+          # What keeps it firing.
+          or on (job, instance, pool) (zfs_pool_data_errors > 0)
+          and on (job, instance, pool) (gjallarhorn:held{alertname="ZfsScrubNeeded"} >= <<for_seconds>> or gjallarhorn:held{alertname="ZfsScrubNeeded"} and on (alert_id) (gjallarhorn:alert:open{alertname="ZfsScrubNeeded"} and <<fired>>)),
+          "alert_id", "/", "job", "instance", "pool"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="ZfsScrubNeeded"}
+        and on (job, instance, pool) (zfs_pool_data_errors)
   ZfsScrubOverdue:
     set: essential
     file: zfs
@@ -4584,6 +4670,31 @@ alerts:
         and on (job, instance, pool) (gjallarhorn:term:last_scrub)
       annotations:
         condition: time() - zfs_pool_last_scrub_completed_timestamp_seconds >= <<days>> * 86400
+  ZfsSingleDiskVdev:
+    set: essential
+    file: zfs
+    host_label: instance
+    subject:
+      kind: pool
+      label: pool
+    tile: a disk has no redundancy
+    placeholders:
+      POOL: pool
+    rules:
+    - severity: warning
+      wait: 900
+      observed: |-
+        label_join(
+          # The fault.
+          zfs_pool_redundancy_designed == 0 and on (job, instance, pool) zfs_vdev_redundancy_designed > 0
+          # What keeps it firing.
+          or on (job, instance, pool) (zfs_pool_redundancy_designed == 0)
+          and on (job, instance, pool) (gjallarhorn:held{alertname="ZfsSingleDiskVdev"} >= <<for_seconds>> or gjallarhorn:held{alertname="ZfsSingleDiskVdev"} and on (alert_id) (gjallarhorn:alert:open{alertname="ZfsSingleDiskVdev"} and <<fired>>)),
+          "alert_id", "/", "job", "instance", "pool"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="ZfsSingleDiskVdev"}
+        and on (job, instance, pool) (zfs_pool_redundancy_designed > 0)
   ZfsSpareFailed:
     set: essential
     file: zfs

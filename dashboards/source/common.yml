@@ -288,7 +288,9 @@ terms:
     @had(gjallarhorn_role_expected{@host,role=~"zfs|smart"}) == 1
     unless on (instance, role) (@running(zfs|smart) unless on (job, instance, role) gjallarhorn_source_up{source=~"pool_stats|timer"} == 0)
   # smartctl has failed, or has never read the disk.
-  smart_unread: smart_disk_info{@host} unless on (instance, serial) (smart_disk_failing or smart_disk_state{state="unsupported"})
+  smart_unread: >-
+    smart_disk_info{@host}
+    unless on (instance, serial) (smart_disk_failing or smart_disk_state{state="unsupported"} unless on (instance, serial) smart_disk_lacks_smartctl)
   smart_stopped: gjallarhorn_source_up{role="smart",source="timer"} == 0 and on (job, instance, role) gjallarhorn_role_expected == 1
   smart_seen: smart_disk_info and on (instance, serial) @seen(%1)
   bad_sectors: smart_disk_errors_new{kind!="cable"} > 0 or smart_disk_errors{kind="pending"} > 0

@@ -100,7 +100,7 @@ backup:
       @alarms(target!="",type="") unless on (instance, target, item) backup_last_success_timestamp_seconds
     )
   findings:
-    - {warning: LOST, when: backup_last_success_timestamp_seconds == 0 and backup_lost_total > 0}
+    - {warning: LOST, when: backup_last_success_timestamp_seconds == 0 and backup_lost_total > 0 unless backup_overwritten_timestamp_seconds}
     - warning: DAMAGED
       when: backup_last_success_timestamp_seconds and on (instance, target) (backup_damaged == 1 or backup_unreadable_snapshots > 0)
     - {warning: OVERDUE, when: "@overdue(@host)"}

@@ -82,7 +82,7 @@ groups:
     expr: |-
       label_join(
         # The fault.
-        time() - ((backup_last_success_timestamp_seconds or backup_not_known_timestamp_seconds) > 0)
+        time() - ((backup_last_success_timestamp_seconds or backup_not_known_timestamp_seconds) > 0 or backup_overwritten_timestamp_seconds)
         and on (job, instance, target, item) backup_deadline_timestamp_seconds < time()
         unless on (job, instance, target, item) backup_paused == 1
         # What keeps it firing.
@@ -114,6 +114,7 @@ groups:
         and on (job, instance, target, item) backup_last_success_timestamp_seconds == 0
         and on (job, instance, target, item) backup_deadline_timestamp_seconds
         unless on (job, instance, target, item) backup_paused == 1
+        unless on (job, instance, target, item) backup_overwritten_timestamp_seconds
         and on (job, instance, target, item) backup_lost_total == 0
         and on (job, instance, target, item) backup_deadline_timestamp_seconds < time()
         unless on (job, instance, target, item) gjallarhorn:term:told_as_missing
@@ -123,6 +124,7 @@ groups:
           and on (job, instance, target, item) backup_last_success_timestamp_seconds == 0
           and on (job, instance, target, item) backup_deadline_timestamp_seconds
           unless on (job, instance, target, item) backup_paused == 1
+          unless on (job, instance, target, item) backup_overwritten_timestamp_seconds
           unless on (job, instance, target, item) gjallarhorn:term:told_as_missing
         )
         and on (job, instance, target, item) gjallarhorn:held{alertname="BackupNeverSucceeded"} >= 3600,
@@ -332,6 +334,7 @@ groups:
         backup_last_success_timestamp_seconds == 0
         and on (job, instance, target, item) backup_lost_total > 0
         unless on (job, instance, target, item) gjallarhorn:term:unscheduled
+        unless on (job, instance, target, item) backup_overwritten_timestamp_seconds
         # What keeps it firing.
         or on (job, instance, target, item) (backup_last_success_timestamp_seconds == 0 unless on (job, instance, target, item) gjallarhorn:term:unscheduled)
         and on (job, instance, target, item) gjallarhorn:held{alertname="BackupLost",severity="critical"} >= 300,
@@ -351,7 +354,7 @@ groups:
       label_join(
         # The fault.
         increase(backup_lost_total[1d]) > 0
-        and on (job, instance, target, item) (backup_last_success_timestamp_seconds or backup_not_known_timestamp_seconds) > 0
+        and on (job, instance, target, item) ((backup_last_success_timestamp_seconds or backup_not_known_timestamp_seconds) > 0) < max_over_time(backup_last_success_timestamp_seconds[1d])
         unless on (job, instance, target, item) backup_history_lost_seconds > 0
         # What keeps it firing.
         or on (job, instance, target, item) (
@@ -530,7 +533,7 @@ groups:
       or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup"}[1ms]) and on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
       or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
       or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup",alert_state=~"open|clearing"}[1ms])
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup",alert_state=~"open|clearing|unproven"}[1ms])
         # Data shows health only if the rule before this one has worked.
         unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup"}[1ms]))
       or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup",alert_state="removed"}[1ms])
@@ -597,7 +600,7 @@ groups:
     expr: |-
       0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
       or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"} - 1
-        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
+        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|unproven|expired"}[1ms])
       or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"}
     labels:
       alert_group: gjallarhorn-backup
@@ -720,7 +723,7 @@ groups:
       condition: backup_last_result{result=~"partial|failed"} == 1
       description: |-
         {{ $result := $labels.result }}{{ range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"} == 1` $labels.instance $labels.target $labels.item) }}{{ $result = .Labels.result }}{{ end -}}
-        {{ if eq $result "failed" }}Nothing can be restored from the newest backup.{{ else }}Some files or volumes are missing in the newest backup.{{ end }} Older ones are not affected.{{ with query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item) | sortByLabel "part" }} Failed volumes:{{ range . }} {{ .Labels.part | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }}{{ end }}{{ end }}
+        {{ if eq $result "failed" }}Nothing can be restored from the newest backup.{{ else }}Some files or volumes are missing in the newest backup.{{ end }}{{ with query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item) | sortByLabel "part" }} Failed volumes:{{ range . }} {{ .Labels.part | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }}{{ end }}{{ end }}
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupIncomplete",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ $labels.target }}: {{ with $labels.item }}{{ reReplaceAll "(.{28}).{3,}" "$1…" . }}, {{ end }}incomplete backup alert cleared'
       runbook_url: /runbooks/BackupIncomplete
@@ -733,7 +736,7 @@ groups:
         {{- range query (printf `backup_last_exit_code{instance=%q,target=%q,item=%q} > 0` $labels.instance $labels.target $labels.item) }} (exit code {{ .Value }}){{ end }}
         {{- with query (printf `time() - (last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h]) > 0)` $labels.instance $labels.target $labels.item) -}}
         , the last good one is {{ template "span" (. | first | value) }} old
-        {{- end }}{{ end }}
+        {{- else }}{{ if query (printf `backup_overwritten_timestamp_seconds{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item) }}, and overwrote the last good one{{ end }}{{ end }}{{ end }}
 
   # BackupShrunk, from rules/source/essential/backup.yaml
   - alert: BackupShrunk
@@ -1207,7 +1210,7 @@ groups:
       or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-coverage"}[1ms]) and on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
       or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-coverage"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
       or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-coverage"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-coverage",alert_state=~"open|clearing"}[1ms])
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-coverage",alert_state=~"open|clearing|unproven"}[1ms])
         # Data shows health only if the rule before this one has worked.
         unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-coverage",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-coverage"}[1ms]))
       or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-coverage",alert_state="removed"}[1ms])
@@ -1274,7 +1277,7 @@ groups:
     expr: |-
       0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-coverage"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
       or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"} - 1
-        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
+        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|unproven|expired"}[1ms])
       or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"}
     labels:
       alert_group: gjallarhorn-backup-coverage

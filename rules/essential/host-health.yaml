@@ -204,7 +204,14 @@ groups:
         "alert_id", "/", "job", "instance"
       )
       # The data that shows health.
-      or gjallarhorn:current{alertname="EccUncorrected"}
+      or (
+        label_replace((
+          gjallarhorn:current{alertname="EccUncorrected"}
+          and on (alert_id) 0 * gjallarhorn:current{alertname="EccUncorrected"} + on (alert_id) group_left () max by (alert_id) (time() + 30 - gjallarhorn:alert:open{alertname="EccUncorrected"})
+          > on (instance) group_left () min by (instance) (host_boot_age_seconds or node_time_seconds - node_boot_time_seconds)
+        ), "alert_state", "unproven", "", "")
+        or on (alert_id) gjallarhorn:current{alertname="EccUncorrected"}
+      )
       and on (job, instance) (node_edac_uncorrectable_errors_total or host_memory_uncorrected_errors_total)
     labels:
       alert_group: gjallarhorn-house-hosts
@@ -298,26 +305,54 @@ groups:
       label_join(
         # The fault.
         max by (job, instance, name) (
-          node_systemd_unit_state{state="failed",name=~".+[.](service|mount|timer)",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service"} == 1
-          or host_unit_state{state="failed",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service"}
-          or 2 * (host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"} and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[1h]) >= 3 and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[4m]) > 0) ^ 0
+          node_systemd_unit_state{state="failed",name=~".+[.](service|socket|mount|timer)",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online(@.*)?|run-[pru][0-9a-fi-]+)[.]service"} == 1
+          unless on (instance) host_units_failed
+          or host_unit_state{state="failed",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online(@.*)?|run-[pru][0-9a-fi-]+)[.]service"}
+          or 2 * host_unit_state{state="retrying",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online(@.*)?|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}
+          or 2 * (host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online(@.*)?|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"} and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online(@.*)?|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[1h]) >= 3 and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online(@.*)?|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[20m]) > 0 and (increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online(@.*)?|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[4m]) > 0 or increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online(@.*)?|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[20m] offset 20m) > 0)) ^ 0
         )
         # What keeps it firing.
         or on (job, instance, name) (
           max by (job, instance, name) (gjallarhorn:last{alertname="HostUnitFailed"} and on (job, instance, name) (node_systemd_unit_state{state="activating"} == 1 or host_unit_state{state="activating"}
-          or host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"} and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[1h]) >= 3 and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[8m]) > 0))
+          or host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online(@.*)?|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"} and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online(@.*)?|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[1h]) >= 3 and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online(@.*)?|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[20m]) > 0))
         )
         and on (job, instance, name) gjallarhorn:held{alertname="HostUnitFailed"} >= 600,
         "alert_id", "/", "job", "instance", "name"
       )
       # The data that shows health.
-      or gjallarhorn:current{alertname="HostUnitFailed"}
+      or (
+        label_replace((
+          gjallarhorn:current{alertname="HostUnitFailed"}
+          and on (job, instance) host_units_failed unless on (job, instance, name) host_unit_recovered
+          or gjallarhorn:current{alertname="HostUnitFailed"} and on (alert_id) 0 * gjallarhorn:current{alertname="HostUnitFailed"} + on (alert_id) group_left () max by (alert_id) (time() + 30 - gjallarhorn:alert:open{alertname="HostUnitFailed"})
+          > on (instance) group_left () min by (instance) (host_boot_age_seconds or node_time_seconds - node_boot_time_seconds)
+          unless on (job, instance) host_units_failed
+          unless on (job, instance, name) node_systemd_unit_state{state="active"} == 1
+        ), "alert_state", "unproven", "", "")
+        or on (alert_id) gjallarhorn:current{alertname="HostUnitFailed"}
+      )
       and on (job, instance) (node_systemd_unit_state{state="failed"} or host_units_failed)
-      unless on (job, instance, name) (node_systemd_unit_state{state="activating"} == 1 or host_unit_state{state="activating"}
-      or host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"} and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[1h]) >= 3 and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[8m]) > 0)
+      unless on (instance, name) (node_systemd_unit_state{state="activating"} == 1 or host_unit_state{state="activating"}
+      or host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online(@.*)?|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"} and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online(@.*)?|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[1h]) >= 3 and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online(@.*)?|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[20m]) > 0)
     labels:
       alert_group: gjallarhorn-house-hosts
       alertname: HostUnitFailed
+      severity: warning
+
+  # HostRaidDegraded, from rules/source/essential/host-health.yaml
+  - record: gjallarhorn:check
+    expr: |-
+      label_join(
+        # The fault.
+        host_raid_missing_members > 0,
+        "alert_id", "/", "job", "instance", "device"
+      )
+      # The data that shows health.
+      or gjallarhorn:current{alertname="HostRaidDegraded"}
+      and on (job, instance, device) (host_raid_missing_members)
+    labels:
+      alert_group: gjallarhorn-house-hosts
+      alertname: HostRaidDegraded
       severity: warning
 
   # HostLinkSlow, from rules/source/essential/host-health.yaml
@@ -359,6 +394,8 @@ groups:
         unless on (job, instance, alert_subject) label_replace(node_network_info{device=~"eth.+"} or host_network_info{device=~"eth.+"}, "alert_subject", "$1", "address", "(.*)")
         unless on (job, instance, device, alert_subject) (node_network_speed_bytes or host_network_info)
         unless on (job, instance, device) (node_network_speed_bytes unless on (job, instance) node_network_info)
+      or gjallarhorn:current{alertname=~"HostRaidDegraded"}
+        and on (job, instance) gjallarhorn_source_up{role="host",source="disk_io"} == 1 unless on (job, instance, device) host_raid_missing_members
       or gjallarhorn:current{alertname=~"HostUnitFailed"}
         and on (job, instance) node_time_seconds
         unless on (job, instance) node_scrape_collector_success{collector="systemd"}
@@ -400,7 +437,7 @@ groups:
       or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-hosts"}[1ms]) and on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
       or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-hosts"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
       or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-hosts"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-hosts",alert_state=~"open|clearing"}[1ms])
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-hosts",alert_state=~"open|clearing|unproven"}[1ms])
         # Data shows health only if the rule before this one has worked.
         unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-hosts",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-hosts"}[1ms]))
       or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-hosts",alert_state="removed"}[1ms])
@@ -458,6 +495,12 @@ groups:
         and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,
         "alert_state", "removed", "", ""
       )
+      or on (alertname, severity, alert_id) label_replace(
+        0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"} + time()
+        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="unproven"}[1ms])
+        and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_state="unproven"} offset 5m,
+        "alert_state", "unproven", "", ""
+      )
       or on (alertname, severity, alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"} < time() - 604800) + time(), "alert_state", "expired", "", "")
       or on (alertname, severity, alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-hosts"}, "alert_state", "no_data", "", "")
     labels:
@@ -467,7 +510,7 @@ groups:
     expr: |-
       0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-hosts"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
       or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"} - 1
-        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
+        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|unproven|expired"}[1ms])
       or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"}
     labels:
       alert_group: gjallarhorn-house-hosts
@@ -656,7 +699,8 @@ groups:
     annotations:
       action: |-
         {{ $unit := $labels.name | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" -}}
-        Read why: `sudo journalctl -u {{ $unit }} -n 50`. Then start it: `sudo systemctl start {{ $unit }}`.
+        Read why: `sudo journalctl -u {{ $unit }} -n 50`. {{ if match "@[*]" $labels.name }}Then clear its failed connections: `sudo systemctl reset-failed {{ $unit }}`
+        {{- else }}Then start it: `sudo systemctl start {{ $unit }}`{{ end }}.
       condition: host_unit_state{state="failed"} or increase(host_unit_restarts_total[1h]) >= 3
       description: |-
         {{ if eq $value 2.0 }}It ends soon after each start, and systemd starts it again.
@@ -665,6 +709,22 @@ groups:
       over: '{{ stripPort $labels.instance }}: {{ $labels.name }}, failed unit alert cleared'
       runbook_url: /runbooks/HostUnitFailed
       summary: '{{ stripPort $labels.instance }}: {{ $labels.name }} {{ if eq $value 2.0 }}keeps restarting{{ else }}failed and does not run{{ end }}. See systemctl status {{ $labels.name | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*" "''$0''" }}'
+
+  # HostRaidDegraded, from rules/source/essential/host-health.yaml
+  - alert: HostRaidDegraded
+    expr: gjallarhorn:alert:value{alertname="HostRaidDegraded"} and gjallarhorn:alert:lasted >= 300
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: warning
+    annotations:
+      action: 'See which member is missing: `cat /proc/mdstat`. Unless a recovery runs, check your backup, and add the disk as the runbook says.'
+      condition: host_raid_missing_members > 0
+      description: The array still works, so nothing else shows that a disk has failed.
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostRaidDegraded",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      over: '{{ stripPort $labels.instance }}: RAID {{ $labels.device }}, missing disk alert cleared'
+      runbook_url: /runbooks/HostRaidDegraded
+      summary: '{{ stripPort $labels.instance }}: RAID {{ $labels.device }} lacks {{ $value }} {{ if eq $value 1.0 }}disk{{ else }}disks{{ end }}, the next fault may destroy it. See cat /proc/mdstat'
 
   # HostLinkSlow, from rules/source/essential/host-health.yaml
   - alert: HostLinkSlow

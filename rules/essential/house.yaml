@@ -180,7 +180,7 @@ groups:
       or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}[1ms]) and on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
       or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
       or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent",alert_state=~"open|clearing"}[1ms])
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent",alert_state=~"open|clearing|unproven"}[1ms])
         # Data shows health only if the rule before this one has worked.
         unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}[1ms]))
       or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent",alert_state="removed"}[1ms])
@@ -252,7 +252,7 @@ groups:
     expr: |-
       0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
       or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"} - 1
-        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
+        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|unproven|expired"}[1ms])
       or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}
     labels:
       alert_group: gjallarhorn-house
@@ -416,9 +416,23 @@ groups:
         "alert_id", "/", "job", "instance", "device"
       )
       # The data that shows health.
-      or gjallarhorn:current{alertname="DiskErrors"}
+      or (
+        label_replace((
+          gjallarhorn:current{alertname="DiskErrors"}
+          and on (alert_id) 0 * gjallarhorn:current{alertname="DiskErrors"} + on (alert_id) group_left () max by (alert_id) (time() + 30 - gjallarhorn:alert:open{alertname="DiskErrors"})
+          > on (instance) group_left () min by (instance) (host_boot_age_seconds or node_time_seconds - node_boot_time_seconds)
+        ), "alert_state", "unproven", "", "")
+        or on (alert_id) gjallarhorn:current{alertname="DiskErrors"}
+      )
       and on (job, instance, alert_subject) (label_replace(house_filesystem_info, "alert_subject", "$1", "mountpoint", "(.*)") and on (job, instance, device) (house_filesystem_last_error_timestamp_seconds or house_filesystem_errors == 0))
-      or gjallarhorn:current{alertname="DiskErrors"} and on (job, instance, device, alert_subject) (house_filesystem_last_error_timestamp_seconds or house_filesystem_errors == 0)
+      or (
+        label_replace((
+          gjallarhorn:current{alertname="DiskErrors"}
+          and on (alert_id) 0 * gjallarhorn:current{alertname="DiskErrors"} + on (alert_id) group_left () max by (alert_id) (time() + 30 - gjallarhorn:alert:open{alertname="DiskErrors"})
+          > on (instance) group_left () min by (instance) (host_boot_age_seconds or node_time_seconds - node_boot_time_seconds)
+        ), "alert_state", "unproven", "", "")
+        or on (alert_id) gjallarhorn:current{alertname="DiskErrors"}
+      ) and on (job, instance, device, alert_subject) (house_filesystem_last_error_timestamp_seconds or house_filesystem_errors == 0)
     labels:
       alert_group: gjallarhorn-house
       alertname: DiskErrors
@@ -528,17 +542,27 @@ groups:
     expr: |-
       label_join(
         # The fault.
-        gjallarhorn:term:websites == 0
+        (gjallarhorn:term:websites or max by (target) (0 * house_website_login_only and on (job, instance, target) house_website_status >= 400)
+        and on (target) max_over_time(gjallarhorn:term:websites[1d]) == 1) == 0
         unless on ()
         min(max by (layer) (house_probe_success{layer=~"internet|dns"} or probe_success{layer=~"internet|dns"})) == 0
         # What keeps it firing.
-        or on (target) (gjallarhorn:term:websites == 0)
+        or on (target) (
+          (gjallarhorn:term:websites or max by (target) (0 * house_website_login_only and on (job, instance, target) house_website_status >= 400)
+          and on (target) max_over_time(gjallarhorn:term:websites[1d]) == 1) == 0
+        )
         and on (target) gjallarhorn:held{alertname="WebsiteDown"} >= 600,
         "alert_id", "/", "target"
       )
       # The data that shows health.
-      or gjallarhorn:current{alertname="WebsiteDown"}
-      and on (target) (gjallarhorn:term:websites)
+      or (
+        label_replace((
+          gjallarhorn:current{alertname="WebsiteDown"}
+          and on (target) (house_website_login_only unless on (target) gjallarhorn:term:websites)
+        ), "alert_state", "unproven", "", "")
+        or on (alert_id) gjallarhorn:current{alertname="WebsiteDown"}
+      )
+      and on (target) (gjallarhorn:term:websites or house_website_login_only)
       unless on (target) (
         resets((gjallarhorn:term:websites)[10m:15s]) > 0 and min_over_time((gjallarhorn:term:websites)[3m:15s]) == 0
         or resets((gjallarhorn:term:websites)[1h:1m]) >= 3 and avg_over_time((gjallarhorn:term:websites > bool 0)[1h:1m]) < 0.5
@@ -615,8 +639,6 @@ groups:
         unless on (job, instance, alert_subject) label_replace(house_filesystem_info, "alert_subject", "$1", "mountpoint", "(.*)")
         unless on (job, instance, device, alert_subject) house_filesystem_errors
         unless on (instance, alert_subject) label_replace(host_filesystem_mounted == 0, "alert_subject", "$1", "mountpoint", "(.*)")
-      or gjallarhorn:current{alertname=~"WebsiteDown"}
-        and on (target) house_website_login_only
     labels:
       alert_group: gjallarhorn-house
       alert_state: removed
@@ -655,7 +677,7 @@ groups:
       or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}[1ms]) and on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
       or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
       or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent",alert_state=~"open|clearing"}[1ms])
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent",alert_state=~"open|clearing|unproven"}[1ms])
         # Data shows health only if the rule before this one has worked.
         unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}[1ms]))
       or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent",alert_state="removed"}[1ms])
@@ -713,6 +735,12 @@ groups:
         and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,
         "alert_state", "removed", "", ""
       )
+      or on (alertname, severity, alert_id) label_replace(
+        0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"} + time()
+        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="unproven"}[1ms])
+        and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_state="unproven"} offset 5m,
+        "alert_state", "unproven", "", ""
+      )
       or on (alertname, severity, alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"} < time() - 604800) + time(), "alert_state", "expired", "", "")
       or on (alertname, severity, alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}, "alert_state", "no_data", "", "")
     labels:
@@ -722,7 +750,7 @@ groups:
     expr: |-
       0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
       or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"} - 1
-        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
+        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|unproven|expired"}[1ms])
       or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}
     labels:
       alert_group: gjallarhorn-house
@@ -868,8 +896,8 @@ groups:
       over: '{{ $labels.target }}: website alert cleared'
       runbook_url: /runbooks/WebsiteDown
       summary: |-
-        {{ $labels.target }}: website {{ with query (printf `max(house_website_status{target=%q}) >= 400` $labels.target) }}answers with the error {{ (first .).Value }}
-        {{- else }}does not work{{ end }}. Check its pod and the ingress
+        {{ $status := 0.0 }}{{ range query (printf `max(house_website_status{target=%q}) >= 400` $labels.target) }}{{ $status = .Value }}{{ end -}}
+        {{ $labels.target }}: website {{ if $status }}answers with the error {{ $status }}{{ else }}does not work{{ end }}. {{ if eq $status 401.0 403.0 }}Are its files there, or is a login new?{{ else }}Check its pod and the ingress{{ end }}
 
   # PortDown, from rules/source/essential/house.yaml
   - alert: PortDown

@@ -116,7 +116,7 @@ groups:
       or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage"}[1ms]) and on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
       or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
       or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage",alert_state=~"open|clearing"}[1ms])
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage",alert_state=~"open|clearing|unproven"}[1ms])
         # Data shows health only if the rule before this one has worked.
         unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage"}[1ms]))
       or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage",alert_state="removed"}[1ms])
@@ -188,7 +188,7 @@ groups:
     expr: |-
       0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
       or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage"} - 1
-        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
+        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|unproven|expired"}[1ms])
       or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi",alertname=~"PiUnderVoltage"}
     labels:
       alert_group: gjallarhorn-pi
@@ -288,7 +288,14 @@ groups:
         "alert_id", "/", "job", "instance"
       )
       # The data that shows health.
-      or gjallarhorn:current{alertname="PiUnderVoltageSinceBoot"}
+      or (
+        label_replace((
+          gjallarhorn:current{alertname="PiUnderVoltageSinceBoot"}
+          and on (alert_id) 0 * gjallarhorn:current{alertname="PiUnderVoltageSinceBoot"} + on (alert_id) group_left () max by (alert_id) (time() + 30 - gjallarhorn:alert:open{alertname="PiUnderVoltageSinceBoot"})
+          > on (instance) group_left () min by (instance) (host_boot_age_seconds or node_time_seconds - node_boot_time_seconds) unless on (job, instance) gjallarhorn:last{alertname="PiUnderVoltageSinceBoot"} == 2
+        ), "alert_state", "unproven", "", "")
+        or on (alert_id) gjallarhorn:current{alertname="PiUnderVoltageSinceBoot"}
+      )
       and on (job, instance) (
         rpi_reset_cause{cause="under_voltage"} and on (job, instance) gjallarhorn:last{alertname="PiUnderVoltageSinceBoot"} == 2
         or rpi_throttle_occurred_since_boot{condition="under_voltage"} unless on (job, instance) gjallarhorn:last{alertname="PiUnderVoltageSinceBoot"} == 2
@@ -377,7 +384,13 @@ groups:
         "alert_id", "/", "job", "instance", "fan"
       )
       # The data that shows health.
-      or gjallarhorn:current{alertname="PiFanStalled"}
+      or (
+        label_replace((
+          gjallarhorn:current{alertname="PiFanStalled"}
+          and on (job, instance, fan) (rpi_fan_stalled unless rpi_fan_rpm > 0)
+        ), "alert_state", "unproven", "", "")
+        or on (alert_id) gjallarhorn:current{alertname="PiFanStalled"}
+      )
       and on (job, instance, fan) (rpi_fan_stalled)
     labels:
       alert_group: gjallarhorn-pi
@@ -467,7 +480,7 @@ groups:
       or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage"}[1ms]) and on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
       or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
       or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage",alert_state=~"open|clearing"}[1ms])
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage",alert_state=~"open|clearing|unproven"}[1ms])
         # Data shows health only if the rule before this one has worked.
         unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage"}[1ms]))
       or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage",alert_state="removed"}[1ms])
@@ -525,6 +538,12 @@ groups:
         and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,
         "alert_state", "removed", "", ""
       )
+      or on (alertname, severity, alert_id) label_replace(
+        0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage"} + time()
+        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="unproven"}[1ms])
+        and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_state="unproven"} offset 5m,
+        "alert_state", "unproven", "", ""
+      )
       or on (alertname, severity, alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage"} < time() - 604800) + time(), "alert_state", "expired", "", "")
       or on (alertname, severity, alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage"}, "alert_state", "no_data", "", "")
     labels:
@@ -534,7 +553,7 @@ groups:
     expr: |-
       0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
       or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage"} - 1
-        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
+        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|unproven|expired"}[1ms])
       or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi",alertname!~"PiUnderVoltage"}
     labels:
       alert_group: gjallarhorn-pi

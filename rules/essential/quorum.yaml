@@ -274,7 +274,7 @@ groups:
       or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"}[1ms]) and on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
       or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
       or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen",alert_state=~"open|clearing"}[1ms])
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen",alert_state=~"open|clearing|unproven"}[1ms])
         # Data shows health only if the rule before this one has worked.
         unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"}[1ms]))
       or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen",alert_state="removed"}[1ms])
@@ -346,7 +346,7 @@ groups:
     expr: |-
       0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
       or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"} - 1
-        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
+        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|unproven|expired"}[1ms])
       or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum",alertname=~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"}
     labels:
       alert_group: gjallarhorn-quorum
@@ -765,7 +765,7 @@ groups:
       or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"}[1ms]) and on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
       or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
       or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen",alert_state=~"open|clearing"}[1ms])
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen",alert_state=~"open|clearing|unproven"}[1ms])
         # Data shows health only if the rule before this one has worked.
         unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"}[1ms]))
       or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen",alert_state="removed"}[1ms])
@@ -832,7 +832,7 @@ groups:
     expr: |-
       0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
       or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"} - 1
-        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
+        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|unproven|expired"}[1ms])
       or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum",alertname!~"EtcdAlarm|QuorumLost|SeparateCluster|StoreFrozen"}
     labels:
       alert_group: gjallarhorn-quorum

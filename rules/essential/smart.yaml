@@ -103,7 +103,13 @@ groups:
         "alert_id", "/", "job", "instance", "serial"
       )
       # The data that shows health.
-      or gjallarhorn:current{alertname="SmartDiskGone"}
+      or (
+        label_replace((
+          gjallarhorn:current{alertname="SmartDiskGone"}
+          and on (job, instance, serial) (smart_disk_info{device=~"megaraid.*"})
+        ), "alert_state", "unproven", "", "")
+        or on (alert_id) gjallarhorn:current{alertname="SmartDiskGone"}
+      )
       and on (job, instance, serial) (smart_disk_info)
     labels:
       alert_group: gjallarhorn-smart
@@ -300,7 +306,7 @@ groups:
       or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-smart"}[1ms]) and on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
       or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-smart"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
       or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-smart"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-smart",alert_state=~"open|clearing"}[1ms])
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-smart",alert_state=~"open|clearing|unproven"}[1ms])
         # Data shows health only if the rule before this one has worked.
         unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-smart",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-smart"}[1ms]))
       or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-smart",alert_state="removed"}[1ms])
@@ -358,6 +364,12 @@ groups:
         and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,
         "alert_state", "removed", "", ""
       )
+      or on (alertname, severity, alert_id) label_replace(
+        0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"} + time()
+        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="unproven"}[1ms])
+        and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_state="unproven"} offset 5m,
+        "alert_state", "unproven", "", ""
+      )
       or on (alertname, severity, alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"} < time() - 604800) + time(), "alert_state", "expired", "", "")
       or on (alertname, severity, alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-smart"}, "alert_state", "no_data", "", "")
     labels:
@@ -367,7 +379,7 @@ groups:
     expr: |-
       0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-smart"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
       or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"} - 1
-        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
+        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|unproven|expired"}[1ms])
       or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"}
     labels:
       alert_group: gjallarhorn-smart
@@ -446,7 +458,7 @@ groups:
       condition: smart_disk_gone_timestamp_seconds
       description: A RAID volume hides that a disk has died, until the next one does.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartDiskGone",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{ stripPort $labels.instance }}: disk ({{ $labels.name }}), check its rebuild, missing disk alert cleared'
+      over: '{{ stripPort $labels.instance }}: disk ({{ $labels.name }}), missing disk alert cleared'
       runbook_url: /runbooks/SmartDiskGone
       summary: '{{ stripPort $labels.instance }}: disk ({{ $labels.name }}) is gone, it may be dead. Check its RAID or LVM volume'
 

@@ -231,7 +231,7 @@ groups:
       or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1ms]) and on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
       or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
       or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state=~"open|clearing"}[1ms])
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state=~"open|clearing|unproven"}[1ms])
         # Data shows health only if the rule before this one has worked.
         unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1ms]))
       or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state="removed"}[1ms])
@@ -303,7 +303,7 @@ groups:
     expr: |-
       0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
       or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} - 1
-        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
+        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|unproven|expired"}[1ms])
       or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}
     labels:
       alert_group: gjallarhorn-watching
@@ -430,7 +430,7 @@ groups:
         {{- range query `floor(bottomk(100, (gjallarhorn:alert:last_seen{severity!="info"} > 0 or (gjallarhorn:alert:last_seen > 0) + 1e10) and on (alertname, severity, alert_id) gjallarhorn:alert:state{alert_state="no_data"}) % 1e10)` }}
         no_data {{ $now }} {{ printf "%.0f" .Value }} {{ with .Labels }}{{ .alertname }}/{{ .severity }}/{{ printf (or (and (match "[[:cntrl:]]" .alert_id) "%q") "%s") .alert_id }}{{ end }}
         {{- end }}
-        {{- range query `floor(topk(100, (last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired",severity!="info"}[6h]) + 1e10 or last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired",severity="info"}[6h])) unless on (alertname, severity, alert_id) gjallarhorn:alert:last_seen > 0) % 1e10)` }}
+        {{- range query `floor(topk(100, (last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|unproven|expired",severity!="info"}[6h]) + 1e10 or last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|unproven|expired",severity="info"}[6h])) unless on (alertname, severity, alert_id) gjallarhorn:alert:last_seen > 0) % 1e10)` }}
         {{ .Labels.alert_state }} {{ printf "%.0f %.0f" .Value .Value }} {{ with .Labels }}{{ .alertname }}/{{ .severity }}/{{ printf (or (and (match "[[:cntrl:]]" .alert_id) "%q") "%s") .alert_id }}{{ end }}
         {{- end }}
       over: 'prometheus: heartbeat lost, always-on alert cleared'
@@ -741,7 +741,7 @@ groups:
       or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1ms]) and on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
       or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
       or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state=~"open|clearing"}[1ms])
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state=~"open|clearing|unproven"}[1ms])
         # Data shows health only if the rule before this one has worked.
         unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1ms]))
       or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state="removed"}[1ms])
@@ -808,7 +808,7 @@ groups:
     expr: |-
       0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
       or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} - 1
-        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
+        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|unproven|expired"}[1ms])
       or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}
     labels:
       alert_group: gjallarhorn-watching
@@ -1239,7 +1239,7 @@ groups:
       or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-router"}[1ms]) and on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
       or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-router"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
       or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-router"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-router",alert_state=~"open|clearing"}[1ms])
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-router",alert_state=~"open|clearing|unproven"}[1ms])
         # Data shows health only if the rule before this one has worked.
         unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-router",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-router"}[1ms]))
       or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-router",alert_state="removed"}[1ms])
@@ -1306,7 +1306,7 @@ groups:
     expr: |-
       0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-router"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
       or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-router"} - 1
-        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
+        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|unproven|expired"}[1ms])
       or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-router"}
     labels:
       alert_group: gjallarhorn-router

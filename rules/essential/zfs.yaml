@@ -9,15 +9,15 @@ groups:
   rules:
 
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1d]) >= 0
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}[1d]) >= 0
     labels:
       alert_group: gjallarhorn-zfs
       alert_urgent: ''
 
   - record: gjallarhorn:current
     expr: |-
-      0 * (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1d])) or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"})
-      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1d]) and gjallarhorn:alert:open)
+      0 * (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}[1d])) or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"})
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-zfs
       alert_state: open
@@ -27,22 +27,22 @@ groups:
     expr: |-
       max without (alert_state, alert_key, alert_subject) (
       topk by (alertname, severity, alert_id) (1, label_replace(
-        label_join(gjallarhorn:current{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"} unless on (job, instance) up, "alert_key", "\t", "alert_key", "instance"),
+        label_join(gjallarhorn:current{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"} unless on (job, instance) up, "alert_key", "\t", "alert_key", "instance"),
         "alert_key", "$1$2$3", "alert_key", "(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"
       ))
       * on (job, alert_key) group_left (instance) topk by (job, alert_key) (1, label_replace(
         label_join(up ^ 0 and on (job) gjallarhorn:current, "alert_key", "\t", "pod", "instance"),
         "alert_key", "$1$2$3", "alert_key", "(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"
       ))
-      or on (alertname, severity, alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"})
+      or on (alertname, severity, alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"})
     labels:
       alert_group: gjallarhorn-zfs
       alert_urgent: ''
 
   - record: gjallarhorn:last
     expr: |-
-      0 * gjallarhorn:held{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}
-      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1d]) and gjallarhorn:alert:open)
+      0 * gjallarhorn:held{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-zfs
       alert_urgent: ''
@@ -54,6 +54,13 @@ groups:
         or zfs_pool_allocated_bytes / zfs_pool_size_bytes
         unless on (job, instance, pool) last_over_time(zfs_pool_available_bytes[1d])
       ))
+
+  - record: gjallarhorn:term:urgent:suspended_at
+    expr: |-
+      max by (job, instance, pool) (time() * (zfs_pool_state{state="suspended"} == 1))
+      or max by (job, instance, pool) (last_over_time(gjallarhorn:term:urgent:suspended_at[1d]) and on (job, instance, pool) zfs_pool_data_errors > 0)
+      unless on (job, instance, pool) (zfs_pool_last_scrub_completed_timestamp_seconds < time() - 120)
+      > on (job, instance, pool) group_left () max by (job, instance, pool) (last_over_time(gjallarhorn:term:urgent:suspended_at[1d]))
 
   # ZfsPoolSuspended, from rules/source/essential/zfs.yaml
   - record: gjallarhorn:check
@@ -205,7 +212,7 @@ groups:
     expr: |-
       label_join(
         # The fault.
-        zfs_pool_data_errors > 0 unless on (job, instance, pool) max_over_time(zfs_pool_state{state="suspended"}[5m]) == 1
+        zfs_pool_data_errors > 0 unless on (job, instance, pool) gjallarhorn:term:urgent:suspended_at
         # What keeps it firing.
         or on (job, instance, pool) (zfs_pool_data_errors > 0)
         and on (job, instance, pool) gjallarhorn:held{alertname="ZfsDataErrors"},
@@ -218,6 +225,25 @@ groups:
       alert_group: gjallarhorn-zfs
       alertname: ZfsDataErrors
       severity: critical
+
+  # ZfsScrubNeeded, from rules/source/essential/zfs.yaml
+  - record: gjallarhorn:check
+    expr: |-
+      label_join(
+        # The fault.
+        zfs_pool_data_errors > 0 and on (job, instance, pool) gjallarhorn:term:urgent:suspended_at < time() - 300
+        # What keeps it firing.
+        or on (job, instance, pool) (zfs_pool_data_errors > 0)
+        and on (job, instance, pool) gjallarhorn:held{alertname="ZfsScrubNeeded"},
+        "alert_id", "/", "job", "instance", "pool"
+      )
+      # The data that shows health.
+      or gjallarhorn:current{alertname="ZfsScrubNeeded"}
+      and on (job, instance, pool) (zfs_pool_data_errors)
+    labels:
+      alert_group: gjallarhorn-zfs
+      alertname: ZfsScrubNeeded
+      severity: warning
 
   # ZfsErrorsOnMostDisks, from rules/source/essential/zfs.yaml
   - record: gjallarhorn:check
@@ -397,7 +423,7 @@ groups:
       or gjallarhorn:current{alertname=~"ZfsPoolSuspended|ZfsPoolStalled|ZfsPoolFull"}
         and on (job, instance) zfs_up == 1 and on (alertname, pool) ALERTS
         unless on (job, instance, pool) (zfs_pool_expected or zfs_pool_state)
-      or gjallarhorn:current{alertname=~"ZfsPoolSuspended|ZfsPoolUnavailable|ZfsPoolStalled|ZfsRedundancyExhausted|ZfsPoolDegraded|ZfsDataErrors|ZfsErrorsOnMostDisks|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsSpareFailed|ZfsPoolFull"}
+      or gjallarhorn:current{alertname=~"ZfsPoolSuspended|ZfsPoolUnavailable|ZfsPoolStalled|ZfsRedundancyExhausted|ZfsPoolDegraded|ZfsDataErrors|ZfsScrubNeeded|ZfsErrorsOnMostDisks|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsSpareFailed|ZfsPoolFull"}
         and on (job, instance, pool) zfs_pool_removed_timestamp_seconds
     labels:
       alert_group: gjallarhorn-zfs
@@ -407,15 +433,15 @@ groups:
   - record: gjallarhorn:fault
     expr: |-
       label_replace(label_join(
-        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])
+        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])
         * on (job, instance) group_left (alert_key) topk by (job, instance) (1, last_over_time(gjallarhorn:term:machines[1ms]) or last_over_time(gjallarhorn:term:house_machines[1ms])),
         "alert_key", "\t", "alert_key", "device", "chip", "name", "alert_subject"
       ), "alert_key", "\t$1\t$2$3", "alert_key", "(?s)(.*?)\t(?:.*?\t.*?\t.*?\t(.+)|(.*?)\t*)")
       or ignoring (alert_key) label_replace(label_replace(label_replace(label_join(
-      last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state=""}[1ms]) * on (job, instance) group_left (alert_key) topk by (job, instance) (
+      last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",alert_state=""}[1ms]) * on (job, instance) group_left (alert_key) topk by (job, instance) (
         1, label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"} ^ 0, "alert_key", "$1", "pod", "(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?")
       )
-      or ignoring (alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state=""}[1ms]),
+      or ignoring (alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",alert_state=""}[1ms]),
       "alert_key", "\t", "alert_key", "alert_id", "job", "instance", "alert_subject"),
       # The workload and the id. A subject takes the place of the id, together with its target if the alert is about one.
       "alert_key", "$1\t$2$3\t$4", "alert_key", "(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),
@@ -430,22 +456,22 @@ groups:
     expr: |-
       label_replace(label_replace(
       # The same id, unless it is known that another thing has it now.
-      last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1ms]) and on (alertname, severity, alert_id) gjallarhorn:current unless (
+      last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}[1ms]) and on (alertname, severity, alert_id) gjallarhorn:current unless (
         gjallarhorn:fault{alert_subject!=""} and on (alertname, severity, alert_id) gjallarhorn:current{alert_subject!=""}
         unless on (alertname, severity, alert_id, alert_subject) gjallarhorn:current
       )
-      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1ms]) * on (alertname, severity, alert_key) group_left (alert_id) topk by (alertname, severity, alert_key) (1, gjallarhorn:current ^ 0)
+      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}[1ms]) * on (alertname, severity, alert_key) group_left (alert_id) topk by (alertname, severity, alert_key) (1, gjallarhorn:current ^ 0)
       # A new alert. It has the labels of node_exporter if that sees the fault too. If its id is in use, it gets another.
-      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1ms]) and on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
-      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
-      or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state=~"open|clearing"}[1ms])
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}[1ms]) and on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",alert_state=~"open|clearing|unproven"}[1ms])
         # Data shows health only if the rule before this one has worked.
-        unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1ms]))
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="removed"}[1ms])
+        unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}[1ms]))
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",alert_state="removed"}[1ms])
       # Prometheus scrapes other targets, and this one no longer. The chart's pod for backups is no target while it waits for a node.
       or on (alertname, severity, alert_id) label_replace(
-        gjallarhorn:current{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",job!~"|gjallarhorn-exporter-backup",instance!=""} and on () up unless on (job, instance) up,
+        gjallarhorn:current{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",job!~"|gjallarhorn-exporter-backup",instance!=""} and on () up unless on (job, instance) up,
         "alert_state", "removed", "", ""
       ),
       "alert_state", "fault", "alert_state", ""), "alert_state", "healthy", "alert_state", "open")
@@ -455,24 +481,24 @@ groups:
 
   - record: gjallarhorn:labels
     expr: |-
-      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms]) ^ 0 * time() and on (job, instance) up
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms]) ^ 0 * time() - 86400
+      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",alert_state="fault"}[1ms]) ^ 0 * time() and on (job, instance) up
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",alert_state="fault"}[1ms]) ^ 0 * time() - 86400
     labels:
       alert_group: gjallarhorn-zfs
       alert_urgent: ''
 
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs-urgent"}[3h]) + 1 or vector(150))) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"})
-      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"})
+      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs-urgent"}[3h]) + 1 or vector(150))) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"})
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"})
       # A new fault. If a plain rule of an earlier release had it, or its old group, that time counts.
       or on (alertname, severity, alert_id) (
-        0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms])))
+        0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",alert_state="fault"}[1ms])))
         + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
-        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms])))
+        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",alert_state="fault"}[1ms])))
       ) unless ignoring (alert_id) gjallarhorn:alert:open
       # Two alerts cannot have the same labels, so this one shows its subject.
-      or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms])))
+      or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-zfs
       alert_urgent: ''
@@ -480,8 +506,8 @@ groups:
   - record: gjallarhorn:alert:value
     expr: |-
       (
-        0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"} + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))
-        or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1d]) and gjallarhorn:alert:lasted
+        0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"} + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))
+        or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}[1d]) and gjallarhorn:alert:lasted
       )
       unless on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
@@ -490,29 +516,29 @@ groups:
 
   - record: gjallarhorn:alert:state
     expr: |-
-      label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]), "alert_state", "healthy", "", "")
+      label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]), "alert_state", "healthy", "", "")
       or on (alertname, severity, alert_id) label_replace(
-        gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"} and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),
+        gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"} and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),
         "alert_state", "fault", "", ""
       )
       or on (alertname, severity, alert_id) label_replace(
-        0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"} + time()
+        0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"} + time()
         and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])
         and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,
         "alert_state", "removed", "", ""
       )
-      or on (alertname, severity, alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"} < time() - 604800) + time(), "alert_state", "expired", "", "")
-      or on (alertname, severity, alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}, "alert_state", "no_data", "", "")
+      or on (alertname, severity, alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"} < time() - 604800) + time(), "alert_state", "expired", "", "")
+      or on (alertname, severity, alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}, "alert_state", "no_data", "", "")
     labels:
       alert_group: gjallarhorn-zfs
       alert_urgent: ''
 
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
-      or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"} - 1
-        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
-      or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}
+      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
+      or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"} - 1
+        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|unproven|expired"}[1ms])
+      or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}
     labels:
       alert_group: gjallarhorn-zfs
       alert_urgent: ''
@@ -525,9 +551,9 @@ groups:
   - record: gjallarhorn:evidence
     expr: |-
       label_replace(label_replace(label_replace(label_join(label_replace(label_replace(
-      floor(time() * group by (alertname, severity, alert_id, alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1ms])))
+      floor(time() * group by (alertname, severity, alert_id, alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}[1ms])))
       * on (alertname, severity, alert_id) group_left (seen) topk by (alertname, severity, alert_id) (
-        1, label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0, "seen", "%.0[1]f", "", "") or on (alertname, severity, alert_id) count_values by (alertname, severity, alert_id) ("seen", floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"})) ^ 0
+        1, label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0, "seen", "%.0[1]f", "", "") or on (alertname, severity, alert_id) count_values by (alertname, severity, alert_id) ("seen", floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"})) ^ 0
       )
       * on () group_left (interval) topk(
         1, label_replace(count_values("interval", ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs-urgent"}[3h]))), "interval", "\ninterval $1", "interval", "(.*)") ^ 0 or on () vector(1)
@@ -796,6 +822,22 @@ groups:
       runbook_url: /runbooks/ZfsDataErrors
       summary: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }} has damaged files ({{ $value }} {{ if eq $value 1.0 }}error{{ else }}errors{{ end }}). Restore them from a backup'
 
+  # ZfsScrubNeeded, from rules/source/essential/zfs.yaml
+  - alert: ZfsScrubNeeded
+    expr: gjallarhorn:alert:value{alertname="ZfsScrubNeeded"}
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: warning
+    annotations:
+      action: 'Restore nothing yet. Scrub it: `sudo zpool scrub {{ $labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*" "''$0''" }}`.'
+      condition: zfs_pool_data_errors > 0 and on (pool) max_over_time(zfs_pool_state{state="suspended"}[1d]) == 1
+      description: ZFS also counts the writes that it had to hold, so the files may be whole. Errors that outlast the scrub get an alert of their own.
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsScrubNeeded",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, needed scrub alert cleared'
+      runbook_url: /runbooks/ZfsScrubNeeded
+      summary: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }} lists errors after it was suspended. Run sudo zpool scrub {{ $labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*" "''$0''" }}'
+
   # ZfsErrorsOnMostDisks, from rules/source/essential/zfs.yaml
   - alert: ZfsErrorsOnMostDisks
     expr: gjallarhorn:alert:value{alertname="ZfsErrorsOnMostDisks"}
@@ -998,14 +1040,14 @@ groups:
   rules:
 
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1d]) >= 0
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}[1d]) >= 0
     labels:
       alert_group: gjallarhorn-zfs
 
   - record: gjallarhorn:current
     expr: |-
-      0 * (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1d])) or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"})
-      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1d]) and gjallarhorn:alert:open)
+      0 * (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}[1d])) or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"})
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-zfs
       alert_state: open
@@ -1014,21 +1056,21 @@ groups:
     expr: |-
       max without (alert_state, alert_key, alert_subject) (
       topk by (alertname, severity, alert_id) (1, label_replace(
-        label_join(gjallarhorn:current{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"} unless on (job, instance) up, "alert_key", "\t", "alert_key", "instance"),
+        label_join(gjallarhorn:current{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"} unless on (job, instance) up, "alert_key", "\t", "alert_key", "instance"),
         "alert_key", "$1$2$3", "alert_key", "(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"
       ))
       * on (job, alert_key) group_left (instance) topk by (job, alert_key) (1, label_replace(
         label_join(up ^ 0 and on (job) gjallarhorn:current, "alert_key", "\t", "pod", "instance"),
         "alert_key", "$1$2$3", "alert_key", "(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"
       ))
-      or on (alertname, severity, alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"})
+      or on (alertname, severity, alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"})
     labels:
       alert_group: gjallarhorn-zfs
 
   - record: gjallarhorn:last
     expr: |-
-      0 * gjallarhorn:held{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}
-      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1d]) and gjallarhorn:alert:open)
+      0 * gjallarhorn:held{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-zfs
 
@@ -1066,6 +1108,25 @@ groups:
       alert_group: gjallarhorn-zfs
       alertname: ZfsPoolRemoved
       severity: info
+
+  # ZfsSingleDiskVdev, from rules/source/essential/zfs.yaml
+  - record: gjallarhorn:check
+    expr: |-
+      label_join(
+        # The fault.
+        zfs_pool_redundancy_designed == 0 and on (job, instance, pool) zfs_vdev_redundancy_designed > 0
+        # What keeps it firing.
+        or on (job, instance, pool) (zfs_pool_redundancy_designed == 0)
+        and on (job, instance, pool) gjallarhorn:held{alertname="ZfsSingleDiskVdev"} >= 900,
+        "alert_id", "/", "job", "instance", "pool"
+      )
+      # The data that shows health.
+      or gjallarhorn:current{alertname="ZfsSingleDiskVdev"}
+      and on (job, instance, pool) (zfs_pool_redundancy_designed > 0)
+    labels:
+      alert_group: gjallarhorn-zfs
+      alertname: ZfsSingleDiskVdev
+      severity: warning
 
   # ZfsResilverStalled, from rules/source/essential/zfs.yaml
   - record: gjallarhorn:check
@@ -1141,7 +1202,7 @@ groups:
       or gjallarhorn:current{alertname=~"ZfsPoolCapacity"}
         and on (job, instance) zfs_up == 1 and on (alertname, pool) ALERTS
         unless on (job, instance, pool) (zfs_pool_expected or zfs_pool_state)
-      or gjallarhorn:current{alertname=~"ZfsResilverStalled|ZfsScrubOverdue|ZfsPoolCapacity"}
+      or gjallarhorn:current{alertname=~"ZfsSingleDiskVdev|ZfsResilverStalled|ZfsScrubOverdue|ZfsPoolCapacity"}
         and on (job, instance, pool) zfs_pool_removed_timestamp_seconds
     labels:
       alert_group: gjallarhorn-zfs
@@ -1150,15 +1211,15 @@ groups:
   - record: gjallarhorn:fault
     expr: |-
       label_replace(label_join(
-        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])
+        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])
         * on (job, instance) group_left (alert_key) topk by (job, instance) (1, last_over_time(gjallarhorn:term:machines[1ms]) or last_over_time(gjallarhorn:term:house_machines[1ms])),
         "alert_key", "\t", "alert_key", "device", "chip", "name", "alert_subject"
       ), "alert_key", "\t$1\t$2$3", "alert_key", "(?s)(.*?)\t(?:.*?\t.*?\t.*?\t(.+)|(.*?)\t*)")
       or ignoring (alert_key) label_replace(label_replace(label_replace(label_join(
-      last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state=""}[1ms]) * on (job, instance) group_left (alert_key) topk by (job, instance) (
+      last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",alert_state=""}[1ms]) * on (job, instance) group_left (alert_key) topk by (job, instance) (
         1, label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"} ^ 0, "alert_key", "$1", "pod", "(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?")
       )
-      or ignoring (alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state=""}[1ms]),
+      or ignoring (alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",alert_state=""}[1ms]),
       "alert_key", "\t", "alert_key", "alert_id", "job", "instance", "alert_subject"),
       # The workload and the id. A subject takes the place of the id, together with its target if the alert is about one.
       "alert_key", "$1\t$2$3\t$4", "alert_key", "(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),
@@ -1172,22 +1233,22 @@ groups:
     expr: |-
       label_replace(label_replace(
       # The same id, unless it is known that another thing has it now.
-      last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1ms]) and on (alertname, severity, alert_id) gjallarhorn:current unless (
+      last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}[1ms]) and on (alertname, severity, alert_id) gjallarhorn:current unless (
         gjallarhorn:fault{alert_subject!=""} and on (alertname, severity, alert_id) gjallarhorn:current{alert_subject!=""}
         unless on (alertname, severity, alert_id, alert_subject) gjallarhorn:current
       )
-      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1ms]) * on (alertname, severity, alert_key) group_left (alert_id) topk by (alertname, severity, alert_key) (1, gjallarhorn:current ^ 0)
+      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}[1ms]) * on (alertname, severity, alert_key) group_left (alert_id) topk by (alertname, severity, alert_key) (1, gjallarhorn:current ^ 0)
       # A new alert. It has the labels of node_exporter if that sees the fault too. If its id is in use, it gets another.
-      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1ms]) and on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
-      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
-      or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state=~"open|clearing"}[1ms])
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}[1ms]) and on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",alert_state=~"open|clearing|unproven"}[1ms])
         # Data shows health only if the rule before this one has worked.
-        unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1ms]))
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="removed"}[1ms])
+        unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}[1ms]))
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",alert_state="removed"}[1ms])
       # Prometheus scrapes other targets, and this one no longer. The chart's pod for backups is no target while it waits for a node.
       or on (alertname, severity, alert_id) label_replace(
-        gjallarhorn:current{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",job!~"|gjallarhorn-exporter-backup",instance!=""} and on () up unless on (job, instance) up,
+        gjallarhorn:current{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",job!~"|gjallarhorn-exporter-backup",instance!=""} and on () up unless on (job, instance) up,
         "alert_state", "removed", "", ""
       ),
       "alert_state", "fault", "alert_state", ""), "alert_state", "healthy", "alert_state", "open")
@@ -1196,31 +1257,31 @@ groups:
 
   - record: gjallarhorn:labels
     expr: |-
-      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms]) ^ 0 * time() and on (job, instance) up
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms]) ^ 0 * time() - 86400
+      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",alert_state="fault"}[1ms]) ^ 0 * time() and on (job, instance) up
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",alert_state="fault"}[1ms]) ^ 0 * time() - 86400
     labels:
       alert_group: gjallarhorn-zfs
 
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]) + 1 or vector(150))) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"})
-      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"})
+      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]) + 1 or vector(150))) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"})
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"})
       # A new fault. If a plain rule of an earlier release had it, or its old group, that time counts.
       or on (alertname, severity, alert_id) (
-        0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms])))
+        0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",alert_state="fault"}[1ms])))
         + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
-        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms])))
+        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",alert_state="fault"}[1ms])))
       ) unless ignoring (alert_id) gjallarhorn:alert:open
       # Two alerts cannot have the same labels, so this one shows its subject.
-      or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed",alert_state="fault"}[1ms])))
+      or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-zfs
 
   - record: gjallarhorn:alert:value
     expr: |-
       (
-        0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"} + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))
-        or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1d]) and gjallarhorn:alert:lasted
+        0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"} + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))
+        or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}[1d]) and gjallarhorn:alert:lasted
       )
       unless on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
@@ -1228,28 +1289,28 @@ groups:
 
   - record: gjallarhorn:alert:state
     expr: |-
-      label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]), "alert_state", "healthy", "", "")
+      label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]), "alert_state", "healthy", "", "")
       or on (alertname, severity, alert_id) label_replace(
-        gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"} and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),
+        gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"} and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),
         "alert_state", "fault", "", ""
       )
       or on (alertname, severity, alert_id) label_replace(
-        0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"} + time()
+        0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"} + time()
         and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])
         and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,
         "alert_state", "removed", "", ""
       )
-      or on (alertname, severity, alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"} < time() - 604800) + time(), "alert_state", "expired", "", "")
-      or on (alertname, severity, alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}, "alert_state", "no_data", "", "")
+      or on (alertname, severity, alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"} < time() - 604800) + time(), "alert_state", "expired", "", "")
+      or on (alertname, severity, alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}, "alert_state", "no_data", "", "")
     labels:
       alert_group: gjallarhorn-zfs
 
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
-      or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"} - 1
-        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
-      or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}
+      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
+      or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"} - 1
+        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|unproven|expired"}[1ms])
+      or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}
     labels:
       alert_group: gjallarhorn-zfs
 
@@ -1261,9 +1322,9 @@ groups:
   - record: gjallarhorn:evidence
     expr: |-
       label_replace(label_replace(label_replace(label_join(label_replace(label_replace(
-      floor(time() * group by (alertname, severity, alert_id, alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"}[1ms])))
+      floor(time() * group by (alertname, severity, alert_id, alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}[1ms])))
       * on (alertname, severity, alert_id) group_left (seen) topk by (alertname, severity, alert_id) (
-        1, label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0, "seen", "%.0[1]f", "", "") or on (alertname, severity, alert_id) count_values by (alertname, severity, alert_id) ("seen", floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsSpareFailed"})) ^ 0
+        1, label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0, "seen", "%.0[1]f", "", "") or on (alertname, severity, alert_id) count_values by (alertname, severity, alert_id) ("seen", floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"})) ^ 0
       )
       * on () group_left (interval) topk(
         1, label_replace(count_values("interval", ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]))), "interval", "\ninterval $1", "interval", "(.*)") ^ 0 or on () vector(1)
@@ -1291,6 +1352,22 @@ groups:
       over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, removed pool alert cleared'
       runbook_url: /runbooks/ZfsPoolRemoved
       summary: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }} was exported or destroyed. Nothing to do if that was you'
+
+  # ZfsSingleDiskVdev, from rules/source/essential/zfs.yaml
+  - alert: ZfsSingleDiskVdev
+    expr: gjallarhorn:alert:value{alertname="ZfsSingleDiskVdev"} and gjallarhorn:alert:lasted >= 900
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: warning
+    annotations:
+      action: 'Find the disk that stands alone: `sudo zpool status {{ $labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*" "''$0''" }}`. Then attach a second one to it, as the runbook says.'
+      condition: zfs_pool_redundancy_designed == 0 and on (job, instance, pool) zfs_vdev_redundancy_designed > 0
+      description: The other vdevs of {{ $labels.pool }} have redundancy, but ZFS spreads the data over all of them.
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsSingleDiskVdev",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, single disk alert cleared'
+      runbook_url: /runbooks/ZfsSingleDiskVdev
+      summary: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }} has a disk without redundancy, and is lost if that fails. Mirror it'
 
   # ZfsResilverStalled, from rules/source/essential/zfs.yaml
   - alert: ZfsResilverStalled

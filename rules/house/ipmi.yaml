@@ -51,12 +51,16 @@ groups:
         # The fault.
         max by (job, instance, id, name, type) (
           ipmi_sensor_state{type=~"Power Supply|Fan|Battery|Drive Slot"} >= 0
+          # For memory, "warning" is an error that was corrected.
+          or floor(ipmi_sensor_state{type="Memory"} / 2) >= 0
           or label_replace(ipmi_fan_speed_state >= 0, "type", "Fan", "", "")
         ) > 0
         unless on (job, instance, id, name) (
           ipmi_sensor_state{name=~"(?i).*redund.*"}
           and on (job, instance, type) (max by (job, instance, id, name, type) (
             ipmi_sensor_state{type=~"Power Supply|Fan|Battery|Drive Slot"} >= 0
+            # For memory, "warning" is an error that was corrected.
+            or floor(ipmi_sensor_state{type="Memory"} / 2) >= 0
             or label_replace(ipmi_fan_speed_state >= 0, "type", "Fan", "", "")
           ) > 0 unless on (job, instance, id, name) ipmi_sensor_state{name=~"(?i).*redund.*"})
         )
@@ -64,6 +68,8 @@ groups:
         or on (job, instance, id, name) (
           max by (job, instance, id, name, type) (
             ipmi_sensor_state{type=~"Power Supply|Fan|Battery|Drive Slot"} >= 0
+            # For memory, "warning" is an error that was corrected.
+            or floor(ipmi_sensor_state{type="Memory"} / 2) >= 0
             or label_replace(ipmi_fan_speed_state >= 0, "type", "Fan", "", "")
           ) > 0
         )
@@ -71,10 +77,18 @@ groups:
         "alert_id", "/", "job", "instance", "id", "name"
       )
       # The data that shows health.
-      or gjallarhorn:current{alertname="ServerPartFailed"}
+      or (
+        label_replace((
+          gjallarhorn:current{alertname="ServerPartFailed"}
+          and on (job, instance, id, name) (ipmi_sensor_state{type="Memory"})
+        ), "alert_state", "unproven", "", "")
+        or on (alert_id) gjallarhorn:current{alertname="ServerPartFailed"}
+      )
       and on (job, instance, id, name) (
         max by (job, instance, id, name, type) (
           ipmi_sensor_state{type=~"Power Supply|Fan|Battery|Drive Slot"} >= 0
+          # For memory, "warning" is an error that was corrected.
+          or floor(ipmi_sensor_state{type="Memory"} / 2) >= 0
           or label_replace(ipmi_fan_speed_state >= 0, "type", "Fan", "", "")
         )
       )
@@ -143,7 +157,7 @@ groups:
       or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-ipmi"}[1ms]) and on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
       or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-ipmi"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
       or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-ipmi"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-ipmi",alert_state=~"open|clearing"}[1ms])
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-ipmi",alert_state=~"open|clearing|unproven"}[1ms])
         # Data shows health only if the rule before this one has worked.
         unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-ipmi",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-ipmi"}[1ms]))
       or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-ipmi",alert_state="removed"}[1ms])
@@ -201,6 +215,12 @@ groups:
         and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,
         "alert_state", "removed", "", ""
       )
+      or on (alertname, severity, alert_id) label_replace(
+        0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-ipmi"} + time()
+        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="unproven"}[1ms])
+        and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_state="unproven"} offset 5m,
+        "alert_state", "unproven", "", ""
+      )
       or on (alertname, severity, alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-ipmi"} < time() - 604800) + time(), "alert_state", "expired", "", "")
       or on (alertname, severity, alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-ipmi"}, "alert_state", "no_data", "", "")
     labels:
@@ -210,7 +230,7 @@ groups:
     expr: |-
       0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-ipmi"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
       or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-ipmi"} - 1
-        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
+        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|unproven|expired"}[1ms])
       or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-ipmi"}
     labels:
       alert_group: gjallarhorn-house-ipmi
@@ -247,7 +267,7 @@ groups:
       severity: warning
     annotations:
       action: 'Look at the server''s lights and cables. Its own log says what happened: `sudo ipmi-sel --tail 20`.'
-      condition: ipmi_sensor_state{type=~"Power Supply|Fan|Battery|Drive Slot"} > 0 or ipmi_fan_speed_state > 0
+      condition: ipmi_sensor_state{type=~"Power Supply|Fan|Battery|Drive Slot"} > 0 or ipmi_sensor_state{type="Memory"} == 2 or ipmi_fan_speed_state > 0
       description: The server may have no spare for this part now, so the next fault can stop it or lose data.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ServerPartFailed",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ stripPort $labels.instance }}: {{ toLower $labels.type }}, sensor {{ $labels.id }} alert cleared'

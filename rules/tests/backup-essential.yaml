@@ -131,7 +131,7 @@ tests:
               summary: "home: last backup on odin is incomplete, the last good one is 24 h old"
               over: "home: incomplete backup alert cleared"
               action: "See why on odin: `sudo gjallarhorn-exporter explain backup`. Correct that, and start the backup again."
-              description: "Some files or volumes are missing in the newest backup. Older ones are not affected."
+              description: "Some files or volumes are missing in the newest backup."
               condition: 'backup_last_result{result=~"partial|failed"} == 1'
               subjects: ""
               runbook_url: /runbooks/BackupIncomplete
@@ -141,7 +141,7 @@ tests:
               summary: "nas: last backup on odin failed (exit code 12)"
               over: "nas: incomplete backup alert cleared"
               action: "See why on odin: `sudo gjallarhorn-exporter explain backup`. Correct that, and start the backup again."
-              description: "Nothing can be restored from the newest backup. Older ones are not affected."
+              description: "Nothing can be restored from the newest backup."
               condition: 'backup_last_result{result=~"partial|failed"} == 1'
               subjects: ""
               runbook_url: /runbooks/BackupIncomplete

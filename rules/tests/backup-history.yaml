@@ -33,7 +33,7 @@ tests:
     interval: 1h
     input_series:
       - {series: 'backup_lost_total{job="gjallarhorn-exporter",instance="odin",target="photos"}', values: 0x10 1x5}
-      - {series: 'backup_last_success_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="photos"}', values: 7200x16}
+      - {series: 'backup_last_success_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="photos"}', values: 7200x10 3600x5}
       - {series: 'backup_history_lost_seconds{job="gjallarhorn-exporter",instance="odin",target="photos"}', values: 0x16}
     promql_expr_test:
       - expr: count by (alertname, severity) (ALERTS{alertname=~"Backup.*Lost"})

@@ -264,7 +264,7 @@ tests:
               summary: "cluster: last backup of nightly lacks web/db and more. Read its log"
               over: "cluster: nightly, incomplete backup alert cleared"
               action: "See why on odin: `sudo gjallarhorn-exporter explain backup`. Correct that, and start the backup again."
-              description: "Some files or volumes are missing in the newest backup. Older ones are not affected. Failed volumes: web/db web/mail"
+              description: "Some files or volumes are missing in the newest backup. Failed volumes: web/db web/mail"
               condition: 'backup_last_result{result=~"partial|failed"} == 1'
               subjects: "web/db web/mail"
               runbook_url: /runbooks/BackupIncomplete

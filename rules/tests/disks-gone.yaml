@@ -64,7 +64,7 @@ tests:
             exp_annotations:
               evidence: "fault 1560 1560 SmartDiskGone/warning/j/odin/K7PZ\ninterval 60"
               summary: "odin: disk (serial K7PZ) is gone, it may be dead. Check its RAID or LVM volume"
-              over: "odin: disk (serial K7PZ), check its rebuild, missing disk alert cleared"
+              over: "odin: disk (serial K7PZ), missing disk alert cleared"
               action: >-
                 Reconnect or replace it; a controller's volume stays degraded until it shows a rebuild. If you removed it on purpose, list K7PZ under `smart: ignore:` in the exporter's configuration.
               description: "A RAID volume hides that a disk has died, until the next one does."

@@ -117,3 +117,23 @@ tests:
               condition: max by (job, instance, mountpoint) (host_filesystem_became_readonly) == 1
               runbook_url: /runbooks/HostDiskReadOnly
       - {alertname: HostDiskReadOnly, eval_time: 17m, exp_alerts: []}
+
+  - name: an array of md lacks a member from the first reading on
+    interval: 1m
+    input_series:
+      - {series: 'host_raid_missing_members{job="e",instance="odin",device="md0"}', values: 1x10}
+      - {series: 'host_raid_missing_members{job="e",instance="odin",device="md1"}', values: 0x10}
+    alert_rule_test:
+      - {alertname: HostRaidDegraded, eval_time: 4m, exp_alerts: []}
+      - alertname: HostRaidDegraded
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: e, instance: odin, device: md0}
+            exp_annotations:
+              summary: "odin: RAID md0 lacks 1 disk, the next fault may destroy it. See cat /proc/mdstat"
+              over: "odin: RAID md0, missing disk alert cleared"
+              action: "See which member is missing: `cat /proc/mdstat`. Unless a recovery runs, check your backup, and add the disk as the runbook says."
+              description: "The array still works, so nothing else shows that a disk has failed."
+              runbook_url: "/runbooks/HostRaidDegraded"
+              condition: "host_raid_missing_members > 0"
+              evidence: "fault 360 360 HostRaidDegraded/warning/e/odin/md0\ninterval 60"

@@ -21,7 +21,7 @@ tests:
               over: "odin: power supply, sensor 86 alert cleared"
               action: "Look at the server's lights and cables. Its own log says what happened: `sudo ipmi-sel --tail 20`."
               description: "The server may have no spare for this part now, so the next fault can stop it or lose data."
-              condition: 'ipmi_sensor_state{type=~"Power Supply|Fan|Battery|Drive Slot"} > 0 or ipmi_fan_speed_state > 0'
+              condition: 'ipmi_sensor_state{type=~"Power Supply|Fan|Battery|Drive Slot"} > 0 or ipmi_sensor_state{type="Memory"} == 2 or ipmi_fan_speed_state > 0'
               runbook_url: /runbooks/ServerPartFailed
       - {alertname: ServerPartFailed, eval_time: 23m, exp_alerts: []}
     promql_expr_test:

@@ -3,7 +3,7 @@ rule_files: [../essential/house.yaml, ../essential/watching.yaml]
 evaluation_interval: 1m
 
 tests:
-  - name: the error of a website is named, and a login ends its alert as removed although a host is down
+  - name: the error of a website is named, and a login ends its alert without a recovery although a host is down
     interval: 1m
     input_series:
       - {series: 'house_probe_success{job="e",instance="odin",layer="web",target="wiki"}', values: 0x14 stale _x14 0x14}
@@ -11,9 +11,9 @@ tests:
       - {series: 'house_website_login_only{job="e",instance="odin",target="wiki"}', values: _x15 1x14 stale}
       - {series: 'up{job="gjallarhorn-exporter",instance="pi-2"}', values: 0x45}
     promql_expr_test:
-      - expr: group by (alert_state) (count_over_time(gjallarhorn:alert:state{alertname="WebsiteDown",alert_state=~"healthy|removed"}[28m]))
+      - expr: group by (alert_state) (count_over_time(gjallarhorn:alert:state{alertname="WebsiteDown",alert_state=~"healthy|removed|unproven"}[28m]))
         eval_time: 28m
-        exp_samples: [{labels: '{alert_state="removed"}', value: 1}]
+        exp_samples: [{labels: '{alert_state="unproven"}', value: 1}]
     alert_rule_test:
       - {alertname: WebsiteDown, eval_time: 28m, exp_alerts: []}
       - alertname: WebsiteDown

@@ -76,6 +76,8 @@ pub enum Standing {
     Over,
     /// The thing is gone, or a person has said so.
     Removed,
+    /// What showed the fault was wiped, as by a boot.
+    Unproven,
     /// It ended without any news of the fault.
     NoLongerReported,
 }

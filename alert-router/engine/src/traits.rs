@@ -71,6 +71,7 @@ struct Traits {
     /// Seconds, matchers, and whether the alert must name several nodes.
     waits_for_cause: Vec<(u64, Vec<String>, bool)>,
     explains_no_data: Option<u8>,
+    unproven: Option<String>,
 }
 
 impl AlertKind {
@@ -97,6 +98,11 @@ impl AlertKind {
 /// If an alert says that data of its host is missing, its rank. A lower one explains more.
 pub(crate) fn explains_no_data(labels: &PackedLabels) -> Option<u8> {
     ALL.get(labels.get("alertname")?)?.explains_no_data
+}
+
+/// Why the end of such an alert may prove nothing, in a few words.
+pub(crate) fn why_unproven(labels: &PackedLabels) -> Option<&'static str> {
+    ALL.get(labels.get("alertname")?)?.unproven.as_deref()
 }
 
 /// By how much an alert may fire before the one that says best what is wrong.

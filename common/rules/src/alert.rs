@@ -87,6 +87,7 @@ fn names(group: &Group, alert: &Alert, values: &Values) -> Names {
         ("for".to_owned(), values.wait_words.clone()),
         ("open".to_owned(), own(CURRENT, group, alert)),
         ("last".to_owned(), own(LAST, group, alert)),
+        ("booted".to_owned(), booted(group, alert)),
         ("lasted".to_owned(), own(HELD, group, alert)),
         (
             "current_labels".to_owned(),
@@ -99,6 +100,16 @@ fn names(group: &Group, alert: &Alert, values: &Values) -> Names {
             .all_terms()
             .chain(values.numbers.clone())
             .chain(built_in),
+    )
+}
+
+/// Follows `and`, and selects the open alerts whose host has booted since their fault was last
+/// seen. A scrape may be some seconds older than the evaluation that saw it.
+fn booted(group: &Group, alert: &Alert) -> String {
+    let (current, open) = (own(CURRENT, group, alert), own(OPEN, group, alert));
+    format!(
+        "on (alert_id) 0 * {current} + on (alert_id) group_left () max by (alert_id) (time() + 30 - {open})\n\
+         > on (instance) group_left () min by (instance) (host_boot_age_seconds or node_time_seconds - node_boot_time_seconds)"
     )
 }
 
@@ -160,7 +171,14 @@ fn check(group: &Group, alert: &Alert, values: &Values, names: &mut Names) -> Re
             bracketed(&fault)
         );
     }
-    let mut seen = current;
+    let mut seen = current.clone();
+    if let Some(unproven) = &alert.unproven {
+        let when = matched(&names.fill(&unproven.when)?, identity);
+        let wiped = with_state(&bracketed(&format!("{current}\n{when}")), "unproven");
+        seen = bracketed(&format!("{wiped}\nor on (alert_id) {current}"));
+        // Each branch of `healthy` has to make this difference.
+        names.set("open", seen.clone());
+    }
     if alert.clears_after.0 > 0 {
         // The fault may have gone on for almost an interval after it was last seen.
         let unseen = if group.is_urgent {
@@ -170,7 +188,7 @@ fn check(group: &Group, alert: &Alert, values: &Values, names: &mut Names) -> Re
         };
         let recent = format!(
             "{} and on (alert_id) time() - {open} < {}",
-            firing(&seen),
+            firing(&current),
             alert.clears_after.0 + unseen
         );
         seen = format!(
@@ -183,6 +201,7 @@ fn check(group: &Group, alert: &Alert, values: &Values, names: &mut Names) -> Re
         .map(|label| format!(", \"{label}\""))
         .collect();
     let mut healthy = matched(&names.fill(healthy)?, identity);
+    names.set("open", current);
     if let Some(answers) = &alert.answers {
         healthy += &format!("\nunless on ({labels}) {}", unsteady(&names.fill(answers)?));
     }

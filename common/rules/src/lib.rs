@@ -95,7 +95,7 @@ pub fn compile_all(rules: &Path) -> Result<Vec<(PathBuf, String)>> {
             table += &table::rows(set, &name, &source).with_context(place)?;
             let file: source::File = yaml_serde::from_str(&source).with_context(place)?;
             for alert in file.groups.into_iter().flat_map(|group| group.rules) {
-                relations.add(alert.name, alert.router);
+                relations.add(alert.name, alert.router, alert.unproven.map(|one| one.why));
             }
         }
     }

@@ -44,6 +44,15 @@ terms:
   longest_step: "150"
   # After a start, a source may list its things late.
   removed_after: 5m
+  # A service has as long to start after a boot. This is empty in a group in which no alert can end so.
+  or_unproven: |-
+
+    or on ${alert} label_replace(
+      0 * ${open} + time()
+      and on ${alert} last_over_time(gjallarhorn:alert:observed{alert_state="unproven"}[1ms])
+      and on ${alert} gjallarhorn:alert:observed{alert_state="unproven"} offset ${removed_after},
+      "alert_state", "unproven", "", ""
+    )
   # Seven days without data.
   expiry: "604800"
 
@@ -110,7 +119,7 @@ after:
       or on ${key} topk by ${key} (1, ${found} and on (job, instance) node_uname_info unless on ${alert} ${any_current})
       or on ${key} topk by ${key} (1, ${found} unless on ${alert} ${any_current})
       or on ${key} label_join(topk by ${key} (1, ${found}), "alert_id", "/", "alert_id", "alert_subject")
-      or on ${alert} last_over_time(gjallarhorn:check{${group},alert_state=~"open|clearing"}[1ms])
+      or on ${alert} last_over_time(gjallarhorn:check{${group},alert_state=~"open|clearing|unproven"}[1ms])
         # Data shows health only if the rule before this one has worked.
         unless on () (${checked} unless on () ${found})
       or on ${alert} last_over_time(gjallarhorn:check{${group},alert_state="removed"}[1ms])
@@ -163,7 +172,7 @@ after:
         and on ${alert} last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])
         and on ${alert} gjallarhorn:alert:observed{alert_state="removed"} offset ${removed_after},
         "alert_state", "removed", "", ""
-      )
+      )${or_unproven}
       or on ${alert} label_replace(0 * (${open} < time() - ${expiry}) + time(), "alert_state", "expired", "", "")
       or on ${alert} label_replace(${value}, "alert_state", "no_data", "", "")
 
@@ -172,7 +181,7 @@ after:
     expr: |-
       0 * ${lasted} + time() and on ${alert} ${any_fault}
       or on ${alert} 0 * ${open} - 1
-        and on ${alert} last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
+        and on ${alert} last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|unproven|expired"}[1ms])
       or on ${alert} ${open}
 
   # RulesFailing misses a group by this. Where groups are joined, each keeps its own.

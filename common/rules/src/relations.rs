@@ -80,6 +80,8 @@ struct Traits {
     /// Seconds, matchers, and whether it must name several nodes.
     waits_for_cause: Vec<(u64, Vec<String>, bool)>,
     explains_no_data: Option<u8>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    unproven: Option<String>,
 }
 
 /// What all sources say.
@@ -87,11 +89,15 @@ struct Traits {
 pub(crate) struct Relations {
     /// The names of the alerts of each entry, and what it says.
     entries: Vec<(Vec<String>, Router)>,
+    /// By name, why an alert may end without a proof.
+    unproven: BTreeMap<String, String>,
 }
 
 impl Relations {
     /// Adds an alert of a source file.
-    pub(crate) fn add(&mut self, name: String, router: Router) {
+    pub(crate) fn add(&mut self, name: String, router: Router, unproven: Option<String>) {
+        self.unproven
+            .extend(unproven.map(|why| (name.clone(), why)));
         self.entries.push((vec![name], router));
     }
 
@@ -135,7 +141,9 @@ impl Relations {
     pub(crate) fn traits(&self) -> Result<String> {
         let mut lines = BTreeMap::new();
         for (names, router) in &self.entries {
+            let unproven = names.first().and_then(|name| self.unproven.get(name));
             if router.kinds.is_empty()
+                && unproven.is_none()
                 && router.waits_for_cause.is_empty()
                 && router.explains_no_data.is_none()
             {
@@ -149,6 +157,7 @@ impl Relations {
                     .map(|wait| (wait.time.0, wait.matchers.clone(), wait.if_several_nodes))
                     .collect(),
                 explains_no_data: router.explains_no_data,
+                unproven: unproven.cloned(),
             })?;
             for name in names {
                 ensure!(!name.contains('*'), "{name}: a pattern has only relations");

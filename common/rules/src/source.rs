@@ -167,6 +167,8 @@ pub(crate) struct Alert {
     #[serde(default)]
     pub(crate) clears_after: Span,
     pub(crate) removed: Option<String>,
+    /// When its healthy data proves nothing.
+    pub(crate) unproven: Option<Unproven>,
     /// False for a plain rule of Prometheus, which also works while nothing can be stored.
     pub(crate) remembered: Option<bool>,
     /// The expression of the alerting rule, for an alert that must not go on while it is only
@@ -183,6 +185,16 @@ pub(crate) struct Alert {
     pub(crate) router: Router,
     pub(crate) labels: Labels,
     pub(crate) annotations: BTreeMap<String, String>,
+}
+
+/// A state that was wiped, while the fault may remain.
+#[derive(Clone, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Unproven {
+    /// It is matched with the open alerts like `healthy`.
+    pub(crate) when: String,
+    /// The words in the line of its end.
+    pub(crate) why: String,
 }
 
 /// What a user may set. Of an alert with two severities, the first rule has it.

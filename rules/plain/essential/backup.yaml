@@ -6,7 +6,7 @@ groups:
   # BackupOverdue, from rules/source/essential/backup.yaml
   - alert: BackupOverdue
     expr: |-
-      time() - ((backup_last_success_timestamp_seconds or backup_not_known_timestamp_seconds) > 0)
+      time() - ((backup_last_success_timestamp_seconds or backup_not_known_timestamp_seconds) > 0 or backup_overwritten_timestamp_seconds)
       and on (job, instance, target, item) backup_deadline_timestamp_seconds < time()
       unless on (job, instance, target, item) backup_paused == 1
     for: 1h
@@ -39,6 +39,7 @@ groups:
       and on (job, instance, target, item) backup_last_success_timestamp_seconds == 0
       and on (job, instance, target, item) backup_deadline_timestamp_seconds
       unless on (job, instance, target, item) backup_paused == 1
+      unless on (job, instance, target, item) backup_overwritten_timestamp_seconds
       and on (job, instance, target, item) backup_lost_total == 0
       and on (job, instance, target, item) backup_deadline_timestamp_seconds < time()
       unless on (job, instance, target, item) (
@@ -109,7 +110,7 @@ groups:
       action: 'See why on {{ stripPort $labels.instance }}: `sudo gjallarhorn-exporter explain backup`. Correct that, and start the backup again.'
       description: |-
         {{ $result := $labels.result }}{{ range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"} == 1` $labels.instance $labels.target $labels.item) }}{{ $result = .Labels.result }}{{ end -}}
-        {{ if eq $result "failed" }}Nothing can be restored from the newest backup.{{ else }}Some files or volumes are missing in the newest backup.{{ end }} Older ones are not affected.{{ with query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item) | sortByLabel "part" }} Failed volumes:{{ range . }} {{ .Labels.part | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }}{{ end }}{{ end }}
+        {{ if eq $result "failed" }}Nothing can be restored from the newest backup.{{ else }}Some files or volumes are missing in the newest backup.{{ end }}{{ with query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item) | sortByLabel "part" }} Failed volumes:{{ range . }} {{ .Labels.part | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }}{{ end }}{{ end }}
       over: '{{ $labels.target }}: {{ with $labels.item }}{{ reReplaceAll "(.{28}).{3,}" "$1…" . }}, {{ end }}incomplete backup alert cleared'
       runbook_url: /runbooks/BackupIncomplete
       subjects: '{{ range $at, $one := query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item) | sortByLabel "part" }}{{ if $at }} {{ end }}{{ .Labels.part }}{{ end }}'
@@ -121,7 +122,7 @@ groups:
         {{- range query (printf `backup_last_exit_code{instance=%q,target=%q,item=%q} > 0` $labels.instance $labels.target $labels.item) }} (exit code {{ .Value }}){{ end }}
         {{- with query (printf `time() - (last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h]) > 0)` $labels.instance $labels.target $labels.item) -}}
         , the last good one is {{ template "span" (. | first | value) }} old
-        {{- end }}{{ end }}
+        {{- else }}{{ if query (printf `backup_overwritten_timestamp_seconds{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item) }}, and overwrote the last good one{{ end }}{{ end }}{{ end }}
 
   # BackupShrunk, from rules/source/essential/backup.yaml
   - alert: BackupShrunk
@@ -269,6 +270,7 @@ groups:
         )
         unless on (job, instance, target, item) backup_deadline_timestamp_seconds
       )
+      unless on (job, instance, target, item) backup_overwritten_timestamp_seconds
     for: 5m
     labels:
       severity: critical
@@ -285,7 +287,7 @@ groups:
   - alert: BackupLost
     expr: |-
       increase(backup_lost_total[1d]) > 0
-      and on (job, instance, target, item) (backup_last_success_timestamp_seconds or backup_not_known_timestamp_seconds) > 0
+      and on (job, instance, target, item) ((backup_last_success_timestamp_seconds or backup_not_known_timestamp_seconds) > 0) < max_over_time(backup_last_success_timestamp_seconds[1d])
       unless on (job, instance, target, item) backup_history_lost_seconds > 0
     for: 5m
     labels:

@@ -188,9 +188,11 @@ groups:
   - alert: HostUnitFailed
     expr: |-
       max by (job, instance, name) (
-        node_systemd_unit_state{state="failed",name=~".+[.](service|mount|timer)",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service"} == 1
-        or host_unit_state{state="failed",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service"}
-        or 2 * (host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"} and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[1h]) >= 3 and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[4m]) > 0) ^ 0
+        node_systemd_unit_state{state="failed",name=~".+[.](service|socket|mount|timer)",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online(@.*)?|run-[pru][0-9a-fi-]+)[.]service"} == 1
+        unless on (instance) host_units_failed
+        or host_unit_state{state="failed",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online(@.*)?|run-[pru][0-9a-fi-]+)[.]service"}
+        or 2 * host_unit_state{state="retrying",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online(@.*)?|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}
+        or 2 * (host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online(@.*)?|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"} and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online(@.*)?|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[1h]) >= 3 and increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online(@.*)?|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[20m]) > 0 and (increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online(@.*)?|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[4m]) > 0 or increase(host_unit_restarts_total{name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online(@.*)?|run-[pru][0-9a-fi-]+)[.]service",name!~".*getty.*"}[20m] offset 20m) > 0)) ^ 0
       )
     for: 10m
     labels:
@@ -198,13 +200,27 @@ groups:
     annotations:
       action: |-
         {{ $unit := $labels.name | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" -}}
-        Read why: `sudo journalctl -u {{ $unit }} -n 50`. Then start it: `sudo systemctl start {{ $unit }}`.
+        Read why: `sudo journalctl -u {{ $unit }} -n 50`. {{ if match "@[*]" $labels.name }}Then clear its failed connections: `sudo systemctl reset-failed {{ $unit }}`
+        {{- else }}Then start it: `sudo systemctl start {{ $unit }}`{{ end }}.
       description: |-
         {{ if eq $value 2.0 }}It ends soon after each start, and systemd starts it again.
         {{- else }}It does not run until you or its timer start it again.{{ end }}
       over: '{{ stripPort $labels.instance }}: {{ $labels.name }}, failed unit alert cleared'
       runbook_url: /runbooks/HostUnitFailed
       summary: '{{ stripPort $labels.instance }}: {{ $labels.name }} {{ if eq $value 2.0 }}keeps restarting{{ else }}failed and does not run{{ end }}. See systemctl status {{ $labels.name | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*" "''$0''" }}'
+
+  # HostRaidDegraded, from rules/source/essential/host-health.yaml
+  - alert: HostRaidDegraded
+    expr: host_raid_missing_members > 0
+    for: 5m
+    labels:
+      severity: warning
+    annotations:
+      action: 'See which member is missing: `cat /proc/mdstat`. Unless a recovery runs, check your backup, and add the disk as the runbook says.'
+      description: The array still works, so nothing else shows that a disk has failed.
+      over: '{{ stripPort $labels.instance }}: RAID {{ $labels.device }}, missing disk alert cleared'
+      runbook_url: /runbooks/HostRaidDegraded
+      summary: '{{ stripPort $labels.instance }}: RAID {{ $labels.device }} lacks {{ $value }} {{ if eq $value 1.0 }}disk{{ else }}disks{{ end }}, the next fault may destroy it. See cat /proc/mdstat'
 
   # HostLinkSlow, from rules/source/essential/host-health.yaml
   - alert: HostLinkSlow

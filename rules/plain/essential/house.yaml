@@ -177,11 +177,12 @@ groups:
   # WebsiteDown, from rules/source/essential/house.yaml
   - alert: WebsiteDown
     expr: |-
-      max by (target) (
+      (max by (target) (
         house_probe_success{layer="web"}
         or
         label_replace(probe_success{layer="web"}, "target", "$1", "instance", "(?:https?://)?(.+)")
-      ) == 0
+      ) or max by (target) (0 * house_website_login_only and on (job, instance, target) house_website_status >= 400)
+      and on (target) max_over_time(house_probe_success{layer="web"}[1d]) == 1) == 0
       unless on ()
       min(max by (layer) (house_probe_success{layer=~"internet|dns"} or probe_success{layer=~"internet|dns"})) == 0
     for: 10m
@@ -193,8 +194,8 @@ groups:
       over: '{{ $labels.target }}: website alert cleared'
       runbook_url: /runbooks/WebsiteDown
       summary: |-
-        {{ $labels.target }}: website {{ with query (printf `max(house_website_status{target=%q}) >= 400` $labels.target) }}answers with the error {{ (first .).Value }}
-        {{- else }}does not work{{ end }}. Check its pod and the ingress
+        {{ $status := 0.0 }}{{ range query (printf `max(house_website_status{target=%q}) >= 400` $labels.target) }}{{ $status = .Value }}{{ end -}}
+        {{ $labels.target }}: website {{ if $status }}answers with the error {{ $status }}{{ else }}does not work{{ end }}. {{ if eq $status 401.0 403.0 }}Are its files there, or is a login new?{{ else }}Check its pod and the ingress{{ end }}
 
   # PortDown, from rules/source/essential/house.yaml
   - alert: PortDown

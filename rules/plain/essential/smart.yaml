@@ -59,7 +59,7 @@ groups:
     annotations:
       action: 'Reconnect or replace it; a controller''s volume stays degraded until it shows a rebuild. If you removed it on purpose, list {{ $labels.serial }} under `smart: ignore:` in the exporter''s configuration.'
       description: A RAID volume hides that a disk has died, until the next one does.
-      over: '{{ stripPort $labels.instance }}: disk ({{ $labels.name }}), check its rebuild, missing disk alert cleared'
+      over: '{{ stripPort $labels.instance }}: disk ({{ $labels.name }}), missing disk alert cleared'
       runbook_url: /runbooks/SmartDiskGone
       summary: '{{ stripPort $labels.instance }}: disk ({{ $labels.name }}) is gone, it may be dead. Check its RAID or LVM volume'
 

@@ -260,7 +260,12 @@ groups:
 
   # ZfsDataErrors, from rules/source/essential/zfs.yaml
   - alert: ZfsDataErrors
-    expr: zfs_pool_data_errors > 0 unless on (job, instance, pool) max_over_time(zfs_pool_state{state="suspended"}[5m]) == 1
+    expr: |-
+      zfs_pool_data_errors > 0 unless on (job, instance, pool) max by (job, instance, pool) (
+        time() * (max_over_time(zfs_pool_state{state="suspended"}[5m]) == 1)
+        or 0 * (max_over_time(zfs_pool_state{state="suspended"}[1d]) == 1)
+        unless on (job, instance, pool) time() - zfs_pool_last_scrub_completed_timestamp_seconds < 86400
+      )
     labels:
       severity: critical
     annotations:
@@ -272,6 +277,36 @@ groups:
       over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, damaged files alert cleared'
       runbook_url: /runbooks/ZfsDataErrors
       summary: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }} has damaged files ({{ $value }} {{ if eq $value 1.0 }}error{{ else }}errors{{ end }}). Restore them from a backup'
+
+  # ZfsScrubNeeded, from rules/source/essential/zfs.yaml
+  - alert: ZfsScrubNeeded
+    expr: |-
+      zfs_pool_data_errors > 0 and on (job, instance, pool) max by (job, instance, pool) (
+        time() * (max_over_time(zfs_pool_state{state="suspended"}[5m]) == 1)
+        or 0 * (max_over_time(zfs_pool_state{state="suspended"}[1d]) == 1)
+        unless on (job, instance, pool) time() - zfs_pool_last_scrub_completed_timestamp_seconds < 86400
+      ) < time() - 300
+    labels:
+      severity: warning
+    annotations:
+      action: 'Restore nothing yet. Scrub it: `sudo zpool scrub {{ $labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*" "''$0''" }}`.'
+      description: ZFS also counts the writes that it had to hold, so the files may be whole. Errors that outlast the scrub get an alert of their own.
+      over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, needed scrub alert cleared'
+      runbook_url: /runbooks/ZfsScrubNeeded
+      summary: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }} lists errors after it was suspended. Run sudo zpool scrub {{ $labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*" "''$0''" }}'
+
+  # ZfsSingleDiskVdev, from rules/source/essential/zfs.yaml
+  - alert: ZfsSingleDiskVdev
+    expr: zfs_pool_redundancy_designed == 0 and on (job, instance, pool) zfs_vdev_redundancy_designed > 0
+    for: 15m
+    labels:
+      severity: warning
+    annotations:
+      action: 'Find the disk that stands alone: `sudo zpool status {{ $labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "''" "''\\''''"|reReplaceAll ".*[^\\w@:./-].*" "''$0''" }}`. Then attach a second one to it, as the runbook says.'
+      description: The other vdevs of {{ $labels.pool }} have redundancy, but ZFS spreads the data over all of them.
+      over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, single disk alert cleared'
+      runbook_url: /runbooks/ZfsSingleDiskVdev
+      summary: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }} has a disk without redundancy, and is lost if that fails. Mirror it'
 
   # ZfsErrorsOnMostDisks, from rules/source/essential/zfs.yaml
   - alert: ZfsErrorsOnMostDisks

@@ -8,12 +8,16 @@ groups:
     expr: |-
       max by (job, instance, id, name, type) (
         ipmi_sensor_state{type=~"Power Supply|Fan|Battery|Drive Slot"} >= 0
+        # For memory, "warning" is an error that was corrected.
+        or floor(ipmi_sensor_state{type="Memory"} / 2) >= 0
         or label_replace(ipmi_fan_speed_state >= 0, "type", "Fan", "", "")
       ) > 0
       unless on (job, instance, id, name) (
         ipmi_sensor_state{name=~"(?i).*redund.*"}
         and on (job, instance, type) (max by (job, instance, id, name, type) (
           ipmi_sensor_state{type=~"Power Supply|Fan|Battery|Drive Slot"} >= 0
+          # For memory, "warning" is an error that was corrected.
+          or floor(ipmi_sensor_state{type="Memory"} / 2) >= 0
           or label_replace(ipmi_fan_speed_state >= 0, "type", "Fan", "", "")
         ) > 0 unless on (job, instance, id, name) ipmi_sensor_state{name=~"(?i).*redund.*"})
       )

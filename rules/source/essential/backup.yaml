@@ -24,6 +24,8 @@ groups:
         )
       # No good backup is newer. An item that cannot be looked into has only the time when it was last written.
       newest: (backup_last_success_timestamp_seconds or backup_not_known_timestamp_seconds)
+      # A job has put a bad backup in the place of its only good one. BackupEmpty or BackupIncomplete tells that.
+      overwritten: on (job, instance, target, item) backup_overwritten_timestamp_seconds
       # The target is gone, or this backup of it was removed, retired, forgotten or replaced by another.
       item_gone: |-
         ${target_gone}
@@ -49,6 +51,7 @@ groups:
         and on (job, instance, target, item) backup_last_success_timestamp_seconds == 0
         and on (job, instance, target, item) backup_deadline_timestamp_seconds
         unless on (job, instance, target, item) backup_paused == 1
+        unless ${overwritten}
       # Datasets without a first backup in a target that works for others. The label `data` is the name of the original.
       new_datasets: |-
         label_replace(
@@ -100,7 +103,7 @@ groups:
         settings: {hint: How old a backup may be is set for its target in the exporter's configuration}
         for: 1h
         expr: |-
-          time() - (${newest} > 0)
+          time() - (${newest} > 0 or backup_overwritten_timestamp_seconds)
           and on (job, instance, target, item) backup_deadline_timestamp_seconds < time()
           unless on (job, instance, target, item) backup_paused == 1
         condition: backup_deadline_timestamp_seconds < time()
@@ -264,7 +267,7 @@ groups:
             {{- range query (printf `backup_last_exit_code{instance=%q,target=%q,item=%q} > 0` $labels.instance $labels.target $labels.item) }} (exit code {{ .Value }}){{ end }}
             {{- with query (printf `time() - (last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h]) > 0)` $labels.instance $labels.target $labels.item) -}}
             , the last good one is {{ template "span" (. | first | value) }} old
-            {{- end }}{{ end }}
+            {{- else }}{{ if query (printf `backup_overwritten_timestamp_seconds{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item) }}, and overwrote the last good one{{ end }}{{ end }}{{ end }}
           over: >-
             {{ $labels.target }}: {{ with $labels.item }}${item}, {{ end }}incomplete backup alert cleared
           action: >-
@@ -272,7 +275,7 @@ groups:
           description: >-
             {{ $result := $labels.result }}{{ range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"} == 1` $labels.instance $labels.target $labels.item) }}{{ $result = .Labels.result }}{{ end -}}
             {{ if eq $result "failed" }}Nothing can be restored from the newest backup.{{ else }}Some files or volumes are missing in
-            the newest backup.{{ end }} Older ones are not affected.${name_failed_parts}
+            the newest backup.{{ end }}${name_failed_parts}
           subjects: >-
             {{ range $at, $one := ${failed_parts} }}{{ if $at }} {{ end }}{{ .Labels.part }}{{ end }}
           runbook_url: /runbooks/BackupIncomplete
@@ -534,6 +537,7 @@ groups:
           backup_last_success_timestamp_seconds == 0
           and on (job, instance, target, item) backup_lost_total > 0
           unless on (job, instance, target, item) ${unscheduled}
+          unless ${overwritten}
         condition: backup_last_success_timestamp_seconds == 0 and backup_lost_total > 0
         while: backup_last_success_timestamp_seconds == 0 unless on (job, instance, target, item) ${unscheduled}
         identity: [job, instance, target, item]
@@ -554,11 +558,11 @@ groups:
             Backups have disappeared. Clean-up jobs keep the newest one, so the cause is a person, a faulty script or an intruder.
           runbook_url: /runbooks/BackupLost
       - alert: BackupLost
-        # The newest one was deleted within the last day, and older ones are left.
+        # The newest one was deleted within the last day, older ones are left, and no new one has come since.
         for: 5m
         expr: |-
           increase(backup_lost_total[1d]) > 0
-          and on (job, instance, target, item) ${newest} > 0
+          and on (job, instance, target, item) (${newest} > 0) < max_over_time(backup_last_success_timestamp_seconds[1d])
           unless on (job, instance, target, item) backup_history_lost_seconds > 0
         condition: increase(backup_lost_total[1d]) > 0
         while: |-

@@ -13,14 +13,14 @@ groups:
       # These fail on healthy hosts, for example without internet, or without the hardware that they are for. node_exporter does not
       # say which units are transient, so their usual names are here too.
       watched: >-
-        name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online|run-[pru][0-9a-fi-]+)[.]service"
+        name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online(@.*)?|run-[pru][0-9a-fi-]+)[.]service"
       # A login on the console ends its getty.
       restarts: host_unit_restarts_total{${watched},name!~".*getty.*"}
-      restarts_often: ${restarts} and increase(${restarts}[1h]) >= 3
+      restarts_often: ${restarts} and increase(${restarts}[1h]) >= 3 and increase(${restarts}[20m]) > 0
       # A timer or systemd starts it again and again. An attempt is no health, and does not start the wait anew.
       not_settled: |-
         node_systemd_unit_state{state="activating"} == 1 or host_unit_state{state="activating"}
-        or ${restarts_often} and increase(${restarts}[8m]) > 0
+        or ${restarts_often}
       sensors: (node_hwmon_temp_celsius or host_chip_temperature_celsius)
       # In a text. The sensor of an AMD CPU is named by its place on the PCI bus.
       chip: '{{ reReplaceAll "^(platform|nvme|thermal_thermal)_" "" $labels.chip | reReplaceAll "^pci0000:00_0000:00:1._3$" "CPU" }}'
@@ -220,6 +220,7 @@ groups:
         expr: sum by (job, instance) (max by (job, instance, controller) (${uncorrected})) > 0
         identity: [job, instance]
         healthy: ${uncorrected}
+        unproven: {when: "${booted}", why: a reboot has reset the count}
         tile: memory returned wrong data
         placeholders: {NODE: host_name}
         # Many hosts have neither ECC memory nor a sensor, so it is enough that an exporter looks.
@@ -353,19 +354,30 @@ groups:
 
       - alert: HostUnitFailed
         # The value is 2 for a service that keeps restarting. Its state does not show that, because a backup is `activating` for hours too.
+        # Many restarts within a few minutes, as at a boot, end before the wait does. Only the host role tells a job from a service, so
+        # node_exporter counts only without it.
         for: 10m
         expr: |-
           max by (job, instance, name) (
-            node_systemd_unit_state{state="failed",name=~".+[.](service|mount|timer)",${watched}} == 1
+            node_systemd_unit_state{state="failed",name=~".+[.](service|socket|mount|timer)",${watched}} == 1
+            unless on (instance) host_units_failed
             or host_unit_state{state="failed",${watched}}
-            or 2 * (${restarts_often} and increase(${restarts}[4m]) > 0) ^ 0
+            or 2 * host_unit_state{state="retrying",${watched},name!~".*getty.*"}
+            or 2 * (${restarts_often} and (increase(${restarts}[4m]) > 0 or increase(${restarts}[20m] offset 20m) > 0)) ^ 0
           )
         condition: host_unit_state{state="failed"} or increase(host_unit_restarts_total[1h]) >= 3
         while: max by (job, instance, name) (${last} and on (job, instance, name) (${not_settled}))
         identity: [job, instance, name]
         healthy: |-
           on (job, instance) (node_systemd_unit_state{state="failed"} or host_units_failed)
-          unless on (job, instance, name) (${not_settled})
+          unless on (instance, name) (${not_settled})
+        unproven:
+          when: |-
+            on (job, instance) host_units_failed unless on (job, instance, name) host_unit_recovered
+            or ${open} and ${booted}
+            unless on (job, instance) host_units_failed
+            unless on (job, instance, name) node_systemd_unit_state{state="active"} == 1
+          why: rebooted or reset, no good run since
         # The collector was switched off.
         removed: |-
           on (job, instance) node_time_seconds
@@ -399,11 +411,36 @@ groups:
             {{ stripPort $labels.instance }}: {{ $labels.name }}, failed unit alert cleared
           action: >-
             {{ $unit := $labels.name | ${quote} -}}
-            Read why: `sudo journalctl -u {{ $unit }} -n 50`. Then start it: `sudo systemctl start {{ $unit }}`.
+            Read why: `sudo journalctl -u {{ $unit }} -n 50`.
+            {{ if match "@[*]" $labels.name }}Then clear its failed connections: `sudo systemctl reset-failed {{ $unit }}`
+            {{- else }}Then start it: `sudo systemctl start {{ $unit }}`{{ end }}.
           description: >-
             {{ if eq $value 2.0 }}It ends soon after each start, and systemd starts it again.
             {{- else }}It does not run until you or its timer start it again.{{ end }}
           runbook_url: /runbooks/HostUnitFailed
+
+      - alert: HostRaidDegraded
+        # After a boot, udev may add the last member some seconds late.
+        for: 5m
+        expr: host_raid_missing_members > 0
+        identity: [job, instance, device]
+        healthy: host_raid_missing_members
+        removed: on (job, instance) gjallarhorn_source_up{role="host",source="disk_io"} == 1 unless on (job, instance, device) host_raid_missing_members
+        tile: "{device} lacks a disk"
+        placeholders: {ARRAY: device}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: RAID {{ $labels.device }} lacks {{ $value }} {{ if eq $value 1.0 }}disk{{ else }}disks{{ end }}, the next
+            fault may destroy it. See cat /proc/mdstat
+          over: >-
+            {{ stripPort $labels.instance }}: RAID {{ $labels.device }}, missing disk alert cleared
+          action: >-
+            See which member is missing: `cat /proc/mdstat`. Unless a recovery runs, check your backup, and add the disk as the runbook says.
+          description: >-
+            The array still works, so nothing else shows that a disk has failed.
+          runbook_url: /runbooks/HostRaidDegraded
 
       - alert: HostLinkSlow
         # In Mbit/s, compared with the fastest speed of the last week. A speed of -1 is unknown.

@@ -273,6 +273,7 @@ groups:
         expr: max by (job, instance, mountpoint) (host_filesystem_became_readonly) == 1
         identity: [job, instance, mountpoint]
         healthy: host_filesystem_became_readonly
+        unproven: {when: "${booted}", why: "writable after a reboot, disk not proven"}
         removed: ${not_listed}
         tile: "{filesystem} is read-only"
         placeholders: {NODE: host_name}

@@ -34,6 +34,11 @@ groups:
           or
           label_replace(probe_success{layer="web"}, "target", "$1", "instance", "(?:https?://)?(.+)")
         )
+      # A web server refuses everybody if its files are gone or closed to it. One that always had a login was never up.
+      refused: |-
+        max by (target) (0 * house_website_login_only and on (job, instance, target) house_website_status >= 400)
+        and on (target) max_over_time(${served}[1d]) == 1
+      served: ${websites}
       ports: max by (target) (house_probe_success{layer="tcp"})
       certificate_days: |-
         max by (target) (
@@ -65,6 +70,7 @@ groups:
       find_mount: >-
         {{ range query (printf `house_filesystem_info{instance=%q,device=%q}` $labels.instance $labels.device) }}{{ $labels = .Labels }}{{ end -}}
       mount_point: $labels.mountpoint
+      served: house_probe_success{layer="web"}
     recorded: [websites, certificate_days]
     rules:
       - alert: DiskErrors
@@ -76,6 +82,8 @@ groups:
         healthy: |-
           on (job, instance, alert_subject) (${mounts} and on (job, instance, device) (house_filesystem_last_error_timestamp_seconds or house_filesystem_errors == 0))
           or ${open} and on (job, instance, device, alert_subject) (house_filesystem_last_error_timestamp_seconds or house_filesystem_errors == 0)
+        # A disk that has stopped writing cannot note its errors, and the check at a boot clears them.
+        unproven: {when: "${booted}", why: a reboot has cleared the errors}
         removed: |-
           on (job, instance) house_filesystem_errors
           unless on (job, instance, alert_subject) ${mounts}
@@ -366,18 +374,17 @@ groups:
         # An app that keeps crashing answers for a moment after each start. That is no health, and does not start the wait anew.
         for: 10m
         expr: |-
-          ${websites} == 0
+          (${websites} or ${refused}) == 0
           unless on ()
           min(max by (layer) (house_probe_success{layer=~"internet|dns"} or probe_success{layer=~"internet|dns"})) == 0
         condition: house_probe_success{layer="web"} == 0
-        while: ${websites} == 0
+        while: (${websites} or ${refused}) == 0
         identity: [target]
-        healthy: ${websites}
+        healthy: ${websites} or house_website_login_only
         answers: ${websites}
         # A login shows nothing about the app behind it. The alert ends, so that the next outage rings.
-        removed: |-
-          ${website_gone}
-          or ${open} and on (target) house_website_login_only
+        unproven: {when: "house_website_login_only unless on (target) ${websites}", why: only a login answers}
+        removed: ${website_gone}
         tile: "{target} is down"
         router:
           explained_by:
@@ -388,9 +395,10 @@ groups:
           severity: warning
         annotations:
           summary: >-
+            {{ $status := 0.0 }}{{ range query (printf `max(house_website_status{target=%q}) >= 400` $labels.target) }}{{ $status = .Value }}{{ end -}}
             {{ $labels.target }}: website
-            {{ with query (printf `max(house_website_status{target=%q}) >= 400` $labels.target) }}answers with the error {{ (first .).Value }}
-            {{- else }}does not work{{ end }}. Check its pod and the ingress
+            {{ if $status }}answers with the error {{ $status }}{{ else }}does not work{{ end }}.
+            {{ if eq $status 401.0 403.0 }}Are its files there, or is a login new?{{ else }}Check its pod and the ingress{{ end }}
           over: >-
             {{ $labels.target }}: website alert cleared
           action: >-

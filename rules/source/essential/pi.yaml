@@ -95,6 +95,7 @@ groups:
         healthy: |-
           ${reset} and on (job, instance) ${last} == 2
           or ${dropped} unless on (job, instance) ${last} == 2
+        unproven: {when: "${booted} unless on (job, instance) ${last} == 2", why: a reboot has reset the flag}
         tile: voltage has dropped once
         labels:
           severity: info
@@ -230,6 +231,8 @@ groups:
         while: rpi_fan_stalled == 1
         identity: [job, instance, fan]
         healthy: rpi_fan_stalled
+        # After a boot the board is cool, and its fan is not driven.
+        unproven: {when: rpi_fan_stalled unless rpi_fan_rpm > 0, why: the fan is switched off}
         removed: on (job, instance) (rpi_fan_stalled or rpi_fan_expected == 0)
         tile: fan is not spinning
         router:

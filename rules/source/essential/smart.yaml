@@ -135,6 +135,7 @@ groups:
         while: time() - smart_disk_gone_timestamp_seconds
         identity: [job, instance, serial]
         healthy: smart_disk_info
+        unproven: {when: 'smart_disk_info{device=~"megaraid.*"}', why: "back, but its rebuild is not seen"}
         removed: |-
           on (job, instance) (smart_disks_gone == 0 or count by (job, instance) (smart_disk_gone_timestamp_seconds))
           unless on (job, instance, serial) smart_disk_gone_timestamp_seconds
@@ -145,7 +146,7 @@ groups:
           summary: >-
             {{ stripPort $labels.instance }}: disk ({{ $labels.name }}) is gone, it may be dead. Check its RAID or LVM volume
           over: >-
-            {{ stripPort $labels.instance }}: disk ({{ $labels.name }}), check its rebuild, missing disk alert cleared
+            {{ stripPort $labels.instance }}: disk ({{ $labels.name }}), missing disk alert cleared
           action: >-
             Reconnect or replace it; a controller's volume stays degraded until it shows a rebuild. If you removed it on purpose, list {{ $labels.serial }} under `smart: ignore:` in the exporter's
             configuration.

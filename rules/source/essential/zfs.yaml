@@ -52,6 +52,13 @@ groups:
           or zfs_pool_allocated_bytes / zfs_pool_size_bytes
           unless on (job, instance, pool) last_over_time(zfs_pool_available_bytes[1d])
         ))
+      # When the pool was last suspended, for as long as it lists errors and no scrub has finished since. ZFS counts the writes that it
+      # held as errors. A resilver takes them off the list, and a single disk gets none. The list follows a scrub within two minutes.
+      suspended_at: |-
+        max by (job, instance, pool) (time() * (zfs_pool_state{state="suspended"} == 1))
+        or max by (job, instance, pool) (last_over_time(gjallarhorn:term:urgent:suspended_at[1d]) and on (job, instance, pool) zfs_pool_data_errors > 0)
+        unless on (job, instance, pool) (zfs_pool_last_scrub_completed_timestamp_seconds < time() - 120)
+        > on (job, instance, pool) group_left () max by (job, instance, pool) (last_over_time(gjallarhorn:term:urgent:suspended_at[1d]))
       # Parts of texts.
       pool: >-
         {{ $labels.pool | ${quote} }}
@@ -162,8 +169,14 @@ groups:
       # A disk is known by its guid, because `vdev` may end in a name such as `sda`.
       guids: label_replace(zfs_vdev_info, "alert_subject", "$1", "guid", "(.*)")
     plain_terms:
+      suspended_at: |-
+        max by (job, instance, pool) (
+          time() * (max_over_time(zfs_pool_state{state="suspended"}[5m]) == 1)
+          or 0 * (max_over_time(zfs_pool_state{state="suspended"}[1d]) == 1)
+          unless on (job, instance, pool) time() - zfs_pool_last_scrub_completed_timestamp_seconds < 86400
+        )
       most_have_errors: query (printf `ALERTS{%s,alertname="ZfsErrorsOnMostDisks"}` $p)
-    recorded: [percent_full, last_scrub]
+    recorded: [percent_full, last_scrub, suspended_at]
     rules:
       - alert: ZfsPoolSuspended
         # Read at each scrape without a lock, so it fires even while every `zpool` command hangs.
@@ -495,9 +508,8 @@ groups:
 
       - alert: ZfsDataErrors
         # The kernel counts damaged blocks, several to a file; only root may list the files.
-        # It also counts the writes that a suspended pool holds, until the resilver after `zpool clear` has ended.
         urgent: true
-        expr: zfs_pool_data_errors > 0 unless on (job, instance, pool) max_over_time(zfs_pool_state{state="suspended"}[5m]) == 1
+        expr: zfs_pool_data_errors > 0 unless on (job, instance, pool) ${suspended_at}
         condition: zfs_pool_data_errors > 0
         while: zfs_pool_data_errors > 0
         identity: [job, instance, pool]
@@ -522,6 +534,57 @@ groups:
             ZFS found data on {{ $labels.pool }} that it could not repair from any copy. Reading it returns an error. All other data
             is fine.
           runbook_url: /runbooks/ZfsDataErrors
+
+      - alert: ZfsScrubNeeded
+        # It leaves the resilver after `zpool clear` five minutes.
+        urgent: true
+        expr: zfs_pool_data_errors > 0 and on (job, instance, pool) ${suspended_at} < time() - 300
+        condition: zfs_pool_data_errors > 0 and on (pool) max_over_time(zfs_pool_state{state="suspended"}[1d]) == 1
+        while: zfs_pool_data_errors > 0
+        identity: [job, instance, pool]
+        healthy: zfs_pool_data_errors
+        removed: ${pool_removed}
+        tile: needs a scrub
+        placeholders: {POOL: pool}
+        router:
+          explained_by:
+            - {alerts: [ZfsDataErrors], same: [instance, pool]}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: pool {{ $labels.pool }} lists errors after it was suspended. Run sudo zpool scrub ${pool}
+          over: >-
+            {{ stripPort $labels.instance }}: pool {{ $labels.pool }}, needed scrub alert cleared
+          action: >-
+            Restore nothing yet. Scrub it: `sudo zpool scrub ${pool}`.
+          description: >-
+            ZFS also counts the writes that it had to hold, so the files may be whole. Errors that outlast the scrub get an alert of their own.
+          runbook_url: /runbooks/ZfsScrubNeeded
+
+      - alert: ZfsSingleDiskVdev
+        # Log and cache devices have no such series. The wait leaves time to attach a second side after `zpool detach`.
+        for: 15m
+        expr: zfs_pool_redundancy_designed == 0 and on (job, instance, pool) zfs_vdev_redundancy_designed > 0
+        # A pool that has lost its other redundancy too is no better.
+        while: zfs_pool_redundancy_designed == 0
+        identity: [job, instance, pool]
+        healthy: zfs_pool_redundancy_designed > 0
+        removed: ${pool_removed}
+        tile: a disk has no redundancy
+        placeholders: {POOL: pool}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: pool {{ $labels.pool }} has a disk without redundancy, and is lost if that fails. Mirror it
+          over: >-
+            {{ stripPort $labels.instance }}: pool {{ $labels.pool }}, single disk alert cleared
+          action: >-
+            Find the disk that stands alone: `sudo zpool status ${pool}`. Then attach a second one to it, as the runbook says.
+          description: >-
+            The other vdevs of {{ $labels.pool }} have redundancy, but ZFS spreads the data over all of them.
+          runbook_url: /runbooks/ZfsSingleDiskVdev
 
       - alert: ZfsErrorsOnMostDisks
         # More than half of the disks, and at least three: both sides of a mirror may well be worn out together. It does not wait, so that

@@ -6,6 +6,8 @@ groups:
       parts: |-
         max by (job, instance, id, name, type) (
           ipmi_sensor_state{type=~"Power Supply|Fan|Battery|Drive Slot"} >= 0
+          # For memory, "warning" is an error that was corrected.
+          or floor(ipmi_sensor_state{type="Memory"} / 2) >= 0
           or label_replace(ipmi_fan_speed_state >= 0, "type", "Fan", "", "")
         )
       redundancy: ipmi_sensor_state{name=~"(?i).*redund.*"}
@@ -20,11 +22,12 @@ groups:
             ${redundancy}
             and on (job, instance, type) (${parts} > 0 unless on (job, instance, id, name) ${redundancy})
           )
-        condition: ipmi_sensor_state{type=~"Power Supply|Fan|Battery|Drive Slot"} > 0 or ipmi_fan_speed_state > 0
+        condition: ipmi_sensor_state{type=~"Power Supply|Fan|Battery|Drive Slot"} > 0 or ipmi_sensor_state{type="Memory"} == 2 or ipmi_fan_speed_state > 0
         while: ${parts} > 0
         # The power supplies of a Dell share a name, and its drive slots an id.
         identity: [job, instance, id, name]
         healthy: ${parts}
+        unproven: {when: 'ipmi_sensor_state{type="Memory"}', why: the BMC has reset its sensor}
         # The BMC answers with other sensors, and no longer has this one.
         removed: |-
           on (job, instance) ${bmc} == 1

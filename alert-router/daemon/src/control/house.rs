@@ -120,7 +120,7 @@ pub struct Change {
     pub hosts: Vec<String>,
     /// `critical`, `warning`, `info` or `maintenance`. Some releases did not store it.
     pub severity: Option<String>,
-    /// `firing`, `unknown`, `over`, `removed` or `no_longer_reported`.
+    /// `firing`, `unknown`, `over`, `removed`, `not_seen_repaired` or `no_longer_reported`.
     pub standing: String,
     /// How long ago it began.
     pub age_seconds: u64,

@@ -67,7 +67,7 @@ pub(super) async fn named(prometheus: &Api, words: &Words) -> Result<Named, Stri
     for series in &all {
         match (series.label("alertstate"), series.label("alert_state")) {
             ("firing", _) => firing.push(series),
-            (_, "healthy" | "removed" | "expired") => ending.push(series),
+            (_, "healthy" | "removed" | "unproven" | "expired") => ending.push(series),
             ("", "") => seen.push(series),
             _ => {}
         }

@@ -105,6 +105,7 @@ impl Story<'_> {
         if let Some(episode) = episode.filter(|_| self.live.is_none()) {
             let end = match episode.standing {
                 Standing::Removed => "removed",
+                Standing::Unproven => "not seen repaired",
                 Standing::NoLongerReported => "no longer reported",
                 _ => "ended",
             };

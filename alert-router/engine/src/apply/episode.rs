@@ -154,6 +154,7 @@ impl Group {
             _ if self.episode.stale => Standing::NoLongerReported,
             Ending::Recovered => Standing::Over,
             Ending::Removed => Standing::Removed,
+            Ending::Unproven => Standing::Unproven,
             Ending::NoLongerReported => Standing::NoLongerReported,
         }
     }

@@ -76,7 +76,7 @@ pub(super) fn alert_mark(alert: &TrackedAlert) -> &'static str {
         (true, _) if alert.is_unknown() => UNKNOWN,
         (true, _) => mark(alert.severity),
         (false, Ending::Recovered) => RESOLVED,
-        (false, Ending::Removed | Ending::NoLongerReported) => CLOSED,
+        (false, Ending::Removed | Ending::Unproven | Ending::NoLongerReported) => CLOSED,
     }
 }
 
@@ -317,6 +317,7 @@ pub(super) fn closed_title(group: &Group) -> String {
             rule_text(group).unwrap_or_else(|| format!("Over: {}", subject(group)))
         }
         Ending::Removed => format!("Removed: {}", subject(group)),
+        Ending::Unproven => format!("Not seen repaired: {}", subject(group)),
         Ending::NoLongerReported => format!("No longer reported: {}", subject(group)),
     }
 }

@@ -26,12 +26,10 @@ pub(super) fn no_data(
 /// `odin: removed, last seen: pool tank SUSPENDED`, for a group that has not recovered.
 pub(super) fn ended(group: &Group) -> String {
     let ending = group.ending();
-    let alerts = group
-        .alerts
-        .iter()
-        .filter(|alert| alert.ending() == ending)
-        .collect();
-    last_seen(&describe::alerts_text(alerts), ending.word())
+    let alerts = Vec::from_iter(group.alerts.iter().filter(|alert| alert.ending() == ending));
+    let unproven = alerts.first().filter(|_| ending == Ending::Unproven);
+    let why = unproven.and_then(|alert| crate::traits::why_unproven(&alert.labels));
+    last_seen(&describe::alerts_text(alerts), why.unwrap_or(ending.word()))
 }
 
 fn last_seen(text: &str, state: &str) -> String {
@@ -49,6 +47,9 @@ pub(super) fn description(group: &Group) -> Option<&'static str> {
             Ending::Removed => {
                 Some("The subject of this alert was removed. No data has shown that it is healthy.")
             }
+            Ending::Unproven => Some(
+                "The fault is no longer visible, but nothing has shown that it is repaired. Check it yourself.",
+            ),
             Ending::NoLongerReported => Some(
                 "This alert is no longer reported, and no data has shown that the fault is gone. Check it yourself.",
             ),

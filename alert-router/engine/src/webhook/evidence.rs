@@ -36,6 +36,8 @@ pub(crate) enum Finding {
     Healthy,
     /// The thing is gone, and its exporter works.
     Removed,
+    /// What showed the fault was wiped, and the fault may remain.
+    Unproven,
     /// There was no data for days.
     Expired,
 }
@@ -92,6 +94,7 @@ impl<'a> Evidence<'a> {
             "no_data" => Finding::NoData,
             "healthy" => Finding::Healthy,
             "removed" => Finding::Removed,
+            "unproven" => Finding::Unproven,
             "expired" => Finding::Expired,
             _ => return None,
         };

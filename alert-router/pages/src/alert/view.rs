@@ -91,7 +91,9 @@ impl Page<'_> {
     fn recorded_state(&self, episode: &Episode) -> (&'static str, String) {
         let (class, end) = match episode.standing {
             Standing::Over => ("over", format!("over after {}", episode.duration())),
-            Standing::Removed | Standing::NoLongerReported => ("closed", episode.duration()),
+            Standing::Removed | Standing::Unproven | Standing::NoLongerReported => {
+                ("closed", episode.duration())
+            }
             Standing::Firing | Standing::Unknown => ("unknown", "its end is not known".to_owned()),
         };
         let class = if episode.is_maintenance {

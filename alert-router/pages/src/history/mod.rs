@@ -243,7 +243,7 @@ fn mark(episode: &Episode) -> (&'static str, &'static str) {
         Standing::Firing => ("🔔", "bad"),
         Standing::Unknown => ("❔", "unknown"),
         Standing::Over => ("✅", "good"),
-        Standing::Removed | Standing::NoLongerReported => ("⚪", "soft"),
+        Standing::Removed | Standing::Unproven | Standing::NoLongerReported => ("⚪", "soft"),
     }
 }
 

@@ -87,6 +87,7 @@ fn change(episode: Episode, now: Timestamp) -> Change {
         Standing::Unknown => "unknown",
         Standing::Over => "over",
         Standing::Removed => "removed",
+        Standing::Unproven => "not_seen_repaired",
         Standing::NoLongerReported => "no_longer_reported",
     };
     let lasted = episode.ended_ms.map(|end| Timestamp(end).since(started));

@@ -150,6 +150,7 @@ def servers() -> None:
         "sys/fs/ext4/nvme0n1p2/errors_count": "3",
         "sys/fs/ext4/nvme0n1p2/last_error_time": f"{time.time():.0f}",
         "proc/meminfo": "MemTotal: 1000000 kB\nMemAvailable: 20000 kB",
+        "sys/block/md0/md/degraded": "1",
         "proc/uptime": "100.00 100.00",
         "etc/fstab": "/dev/nvme0n1p2 / ext4 defaults 0 1\n/dev/sdx1 /srv ext4 defaults 0 2",
     }

@@ -8,11 +8,15 @@ use gjallarhorn_suite::promtool::{label_sets, seconds};
 
 use super::names::{self, Age, Change};
 
+const AFTER_BOOT: [&str; 4] = ["keeps", "cures", "passes", "wipes"];
+
 /// The series of one alerting rule.
 #[derive(Debug, Default)]
 pub(super) struct Case {
     pub(super) alert: String,
     pub(super) severity: String,
+    /// What a boot does to what shows its fault: one of [`AFTER_BOOT`].
+    pub(super) after_boot: Option<String>,
     /// Seconds of healthy data that the rule needs to see health.
     pub(super) within: u64,
     /// Seconds of healthy data that it needs before the fault.
@@ -28,6 +32,8 @@ pub(super) enum Column {
     Removed,
     /// Only `while` finds the fault.
     Held,
+    /// The values of `Healthy`, or what follows a `/` in them.
+    Booted,
 }
 
 /// What is scraped for some time.
@@ -57,6 +63,12 @@ pub(super) fn parse(text: &str) -> Result<Vec<Case>> {
                     .push((complete(series)?, values.to_vec()));
             }
             [alert, severity, rest @ ..] => {
+                let (after_boot, rest) = match rest {
+                    [word, rest @ ..] if AFTER_BOOT.contains(&&**word) => {
+                        (Some(word.clone()), rest)
+                    }
+                    _ => (None, rest),
+                };
                 let span = |key: &str| {
                     rest.chunks(2)
                         .find(|pair| pair[0] == key)
@@ -66,6 +78,7 @@ pub(super) fn parse(text: &str) -> Result<Vec<Case>> {
                 cases.push(Case {
                     alert,
                     severity,
+                    after_boot,
                     within: span("within")?,
                     after: span("after")?,
                     series: Vec::new(),
@@ -95,6 +108,16 @@ fn complete(series: &str) -> Result<Labels> {
 /// `metric instance` of a series. The series of one metric of one target come and go together.
 fn metric(series: &Labels) -> String {
     format!("{} {}", series["__name__"], series["instance"])
+}
+
+fn text_of(values: &[String], column: Column) -> &str {
+    let healthy = &values[Column::Healthy as usize];
+    let (healthy, booted) = healthy.split_once('/').unwrap_or((healthy, healthy));
+    match column {
+        Column::Healthy => healthy,
+        Column::Booted => booted,
+        other => &values[other as usize],
+    }
 }
 
 /// The value that a text of a column has at a scrape.
@@ -143,6 +166,10 @@ impl Case {
             .filter(can_be_missing)
             .map(|(series, _)| metric(series))
             .collect()
+    }
+
+    pub(super) fn is_wiped(&self) -> bool {
+        self.after_boot.as_deref() == Some("wipes")
     }
 
     pub(super) fn can_be_removed(&self) -> bool {
@@ -210,7 +237,7 @@ impl Case {
                     0.0,
                 );
                 for (at, phase) in scrapes.iter().enumerate() {
-                    let text = &values[column.unwrap_or(phase.column) as usize];
+                    let text = text_of(values, column.unwrap_or(phase.column));
                     let value = value(text, at as u64 * interval, interval, &mut counter)?;
                     if phase.ages.contains(&age) && !phase.missing.contains(&metric(series)) {
                         samples[at] = value;

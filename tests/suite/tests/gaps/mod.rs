@@ -3,6 +3,7 @@
 
 #![expect(clippy::print_stdout, reason = "a person reads what the phone showed")]
 
+mod boots;
 mod cases;
 mod forms;
 mod names;

@@ -13,6 +13,7 @@
 mod cluster;
 mod events;
 mod house;
+mod jobs;
 mod judge;
 mod own_faults;
 mod phone;

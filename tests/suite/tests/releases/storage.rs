@@ -93,17 +93,17 @@ impl<'a> Machine<'a> {
         write(&self.file(&format!("dev/{name}")), &answer.to_string())
     }
 
-    /// Has exactly these SATA disks, as members of an md array that lacks so many.
-    fn array(&self, members: &[&str], lacking: u8) -> Result<()> {
+    /// Has exactly these SATA disks, as members of LVM.
+    fn array(&self, members: &[&str]) -> Result<()> {
         let blocks = self.file("sys/class/block");
         if blocks.exists() {
             fs::remove_dir_all(&blocks)?;
         }
-        write(&blocks.join("md0/md/degraded"), &lacking.to_string())?;
+        write(&blocks.join("dm-0/dm/uuid"), "LVM-n1Yc7V")?;
         let answer = tree::read(&checkout().join("exporters/zfs/fixtures/smart/7.4-sata.json"))?;
         for name in members {
             write(&blocks.join(name).join("device/serial"), name)?;
-            write(&blocks.join(name).join("holders/md0"), "")?;
+            write(&blocks.join(name).join("holders/dm-0"), "")?;
             write(
                 &self.file(&format!("dev/{name}")),
                 &answer.replace("RIGSATA0001", name),
@@ -186,14 +186,14 @@ pub(super) fn record(program: &Path, release: &str) -> Result<()> {
 pub(super) fn record_array(program: &Path, release: &str) -> Result<()> {
     let machine = Machine::new(program, release)?;
     machine.boot("first", &[])?;
-    machine.array(&["sda", "sdb"], 0)?;
+    machine.array(&["sda", "sdb"])?;
     machine.run()?;
     // Only a disk that is first seen in a later second than the others has joined them.
     let first = unix_now();
     until("the next second", DEFAULT_TIMEOUT, || {
         if unix_now() > first { Some(()) } else { None }
     })?;
-    machine.array(&["sda", "sdc"], 1)?;
+    machine.array(&["sda", "sdc"])?;
     machine.run()?;
     write(
         &recording(release, ARRAY),
@@ -201,7 +201,7 @@ pub(super) fn record_array(program: &Path, release: &str) -> Result<()> {
     )
 }
 
-/// Fails unless a program misses `sdb` until the array is whole. Only the recording tells that
+/// Fails unless a program does not miss `sdb`. Only the recording tells that
 /// `sdc` came in its place.
 pub(super) fn ensure_replaced(program: &Path, release: &str) -> Result<()> {
     let machine = Machine::new(program, release)?;
@@ -214,14 +214,9 @@ pub(super) fn ensure_replaced(program: &Path, release: &str) -> Result<()> {
         &moved(&tree::read(&file)?, recorded_at),
     )?;
     machine.boot("second", &[])?;
-    for (lacking, wanted) in [(1, vec!["sdb"]), (0, vec![])] {
-        machine.array(&["sda", "sdc"], lacking)?;
-        let missed = machine.missed()?;
-        ensure!(
-            missed == wanted,
-            "{release}: the array lacks {lacking}, and {missed:?} are missed"
-        );
-    }
+    machine.array(&["sda", "sdc"])?;
+    let missed = machine.missed()?;
+    ensure!(missed.is_empty(), "{release}: {missed:?} are missed");
     Ok(())
 }
 

@@ -302,6 +302,10 @@ fn read_report(
             Ending::Removed,
             "the Watchdog alert says that what it is about is gone",
         ),
+        Finding::Unproven => (
+            Ending::Unproven,
+            "the Watchdog alert says that what showed the fault was wiped",
+        ),
         Finding::Expired => (
             Ending::NoLongerReported,
             "the Watchdog alert says that there was no data for days",

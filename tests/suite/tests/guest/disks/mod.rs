@@ -9,6 +9,7 @@ mod random;
 mod reboot;
 mod root_pools;
 mod sides;
+mod single;
 
 use std::time::{SystemTime, UNIX_EPOCH};
 

@@ -1,0 +1,57 @@
+# A fault that is out of sight is not repaired. `promtool test rules rules/tests/*.yaml`
+rule_files: [../essential/house.yaml, ../essential/smart.yaml, ../house/ipmi.yaml]
+evaluation_interval: 2m
+
+tests:
+  - name: a website that has served and now refuses rings for a day, and one with a login does not
+    interval: 2m
+    input_series:
+      - {series: 'house_probe_success{job="e",instance="odin",layer="web",target="served"}', values: 1x4 stale}
+      - {series: 'house_probe_success{job="e",instance="odin",layer="web",target="moved"}', values: 1x4 stale}
+      - {series: 'house_website_login_only{job="e",instance="odin",target="served"}', values: _x5 1x750}
+      - {series: 'house_website_status{job="e",instance="odin",target="served"}', values: 200x4 403x750}
+      - {series: 'house_website_login_only{job="e",instance="odin",target="moved"}', values: _x5 1x750}
+      - {series: 'house_website_status{job="e",instance="odin",target="moved"}', values: 200x4 302x750}
+      - {series: 'house_website_login_only{job="e",instance="odin",target="always"}', values: 1x755}
+      - {series: 'house_website_status{job="e",instance="odin",target="always"}', values: 401x755}
+    promql_expr_test:
+      - expr: group by (target) (ALERTS{alertname=~"WebsiteDown"})
+        eval_time: 22m
+        exp_samples: [{labels: '{target="served"}', value: 1}]
+      - expr: group by (target) (ALERTS{alertname=~"WebsiteDown"})
+        eval_time: 24h
+        exp_samples: [{labels: '{target="served"}', value: 1}]
+      - expr: group by (target) (count_over_time(ALERTS{alertname=~"WebsiteDown"}[25h]))
+        eval_time: 25h
+        exp_samples: [{labels: '{target="served"}', value: 1}]
+      - expr: group by (alertname) (ALERTS{alertname=~"WebsiteDown"})
+        eval_time: 25h
+        exp_samples: []
+      - expr: group by (alert_state) (count_over_time(gjallarhorn:alert:state{alertname="WebsiteDown",alert_state!~"fault|no_data"}[25h]))
+        eval_time: 25h
+        exp_samples: [{labels: '{alert_state="unproven"}', value: 1}]
+
+  - name: a memory module that the BMC calls critical rings, and a reboot does not repair it
+    interval: 2m
+    input_series:
+      - {series: 'ipmi_sensor_state{job="e",instance="odin",id="2",name="A 2",type="Memory"}', values: 0x2 2x9 0x9}
+      - {series: 'ipmi_sensor_state{job="e",instance="odin",id="3",name="A 3",type="Memory"}', values: 1x22}
+    promql_expr_test:
+      - expr: group by (name) (count_over_time(ALERTS{alertname=~"ServerPartFailed"}[40m]))
+        eval_time: 40m
+        exp_samples: [{labels: '{name="A 2"}', value: 1}]
+      - expr: group by (alert_state) (count_over_time(gjallarhorn:alert:state{alertname="ServerPartFailed",alert_state!~"fault|no_data"}[40m]))
+        eval_time: 40m
+        exp_samples: [{labels: '{alert_state="unproven"}', value: 1}]
+
+  - name: a disk that is back behind a RAID controller is not known to be rebuilt
+    interval: 2m
+    input_series:
+      - {series: 'smart_disk_gone_timestamp_seconds{job="e",instance="odin",serial="A",name="A"}', values: 0x12 stale}
+      - {series: 'smart_disk_gone_timestamp_seconds{job="e",instance="odin",serial="B",name="B"}', values: 0x12 stale}
+      - {series: 'smart_disk_info{job="e",instance="odin",serial="A",device="megaraid,2"}', values: _x13 1x9}
+      - {series: 'smart_disk_info{job="e",instance="odin",serial="B",device="sdb"}', values: _x13 1x9}
+    promql_expr_test:
+      - expr: group by (serial, alert_state) (count_over_time(gjallarhorn:alert:state{alertname="SmartDiskGone",alert_state!~"fault|no_data"}[40m]))
+        eval_time: 40m
+        exp_samples: [{labels: '{serial="A",alert_state="unproven"}', value: 1}, {labels: '{serial="B",alert_state="healthy"}', value: 1}]

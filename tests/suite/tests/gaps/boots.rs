@@ -1,0 +1,42 @@
+//! What a boot has wiped is not repaired by it.
+
+use super::*;
+
+const INTERVALS: Intervals = Intervals {
+    scrape: 60,
+    evaluation: 60,
+};
+
+#[test]
+fn every_case_says_what_a_boot_does() -> Result<()> {
+    let groups = groups_in(&checkout())?;
+    for case in cases()? {
+        ensure!(case.after_boot.is_some(), "{} does not say it", case.alert);
+
+        let rules = groups.iter().flat_map(rules_of);
+        let mut own = rules.filter(|rule| owner(rule) == Some(&case.alert));
+        let can_be_unproven = own.any(|rule| rule["expr"].to_string().contains("unproven"));
+        ensure!(can_be_unproven || !case.is_wiped(), "{}", case.alert);
+    }
+    Ok(())
+}
+
+#[test]
+#[ignore = "needs promtool"]
+fn an_alert_whose_state_a_boot_wipes_ends_without_a_recovery() -> Result<()> {
+    for_each(Case::is_wiped, |case, rules| {
+        let mut course = Course::until_it_fires(case, rules, INTERVALS);
+        course.without(Column::Fault, 2 * MINUTE, case.metrics());
+        course.add(Column::Booted, 12 * MINUTE);
+
+        let messages = course.messages(case, rules)?;
+        print!("{}", show(&messages));
+        let last = &messages.last().context("no message")?.line;
+        ensure!(
+            last.starts_with('⚪') && !last.contains("removed"),
+            "{last}"
+        );
+        ensure!(!messages.iter().any(is_green), "it has a ✅");
+        check_rings(&messages)
+    })
+}
