@@ -1054,9 +1054,13 @@ alerts:
       observed: |-
         label_join(
           # The fault.
-          floor(sum by (job, instance) (max by (job, instance, controller) (
-            increase(node_edac_correctable_errors_total[1d]) or increase(host_memory_corrected_errors_total[1d])
-          ))) > <<errors>>,
+          (
+            floor(sum by (job, instance) (max by (job, instance, controller) (
+              increase(node_edac_correctable_errors_total[1d]) or increase(host_memory_corrected_errors_total[1d])
+            ))) > <<errors>>
+          )
+          # A target that is down has no data.
+          unless on (job, instance) ((gjallarhorn:held{alertname="EccCorrected"} >= <<for_seconds>> or gjallarhorn:held{alertname="EccCorrected"} and on (alert_id) (gjallarhorn:alert:open{alertname="EccCorrected"} and <<fired>>)) and on (job, instance) up == 0),
           "alert_id", "/", "job", "instance"
         )
         # The data that shows health.
@@ -1563,6 +1567,22 @@ alerts:
     rules:
     - severity: info
       wait: 120
+      observed: |-
+        label_join(
+          # The fault.
+          (floor(max by (job, instance) (increase(node_vmstat_oom_kill[15m]) or increase(host_oom_kills_total[15m]))) > 0 unless on (job, instance) gjallarhorn:term:memory_at_kills < 10)
+          # A target that is down has no data.
+          unless on (job, instance) ((gjallarhorn:held{alertname="HostMemoryLimitReached"} >= <<for_seconds>> or gjallarhorn:held{alertname="HostMemoryLimitReached"} and on (alert_id) (gjallarhorn:alert:open{alertname="HostMemoryLimitReached"} and <<fired>>)) and on (job, instance) up == 0),
+          "alert_id", "/", "job", "instance"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="HostMemoryLimitReached"}
+        and on (job, instance) (
+          host_oom_kills_total
+          and on (job, instance) host_oom_kills_total offset 13m
+          or node_vmstat_oom_kill
+          and on (job, instance) node_vmstat_oom_kill offset 13m
+        )
   HostMemoryLow:
     set: essential
     file: host-health
@@ -1609,6 +1629,23 @@ alerts:
     rules:
     - severity: warning
       wait: 120
+      observed: |-
+        label_join(
+          # The fault.
+          (floor(max by (job, instance) (increase(node_vmstat_oom_kill[15m]) or increase(host_oom_kills_total[15m]))) > 0 and on (job, instance) gjallarhorn:term:memory_at_kills < 10)
+          # A target that is down has no data.
+          unless on (job, instance) ((gjallarhorn:held{alertname="HostOutOfMemory"} >= <<for_seconds>> or gjallarhorn:held{alertname="HostOutOfMemory"} and on (alert_id) (gjallarhorn:alert:open{alertname="HostOutOfMemory"} and <<fired>>)) and on (job, instance) up == 0),
+          "alert_id", "/", "job", "instance"
+        )
+        # The data that shows health.
+        or gjallarhorn:current{alertname="HostOutOfMemory"}
+        and on (job, instance) (
+          (node_memory_MemAvailable_bytes and node_memory_MemTotal_bytes or host_memory_usable_bytes)
+          and on (job, instance) (host_oom_kills_total
+          and on (job, instance) host_oom_kills_total offset 13m
+          or node_vmstat_oom_kill
+          and on (job, instance) node_vmstat_oom_kill offset 13m)
+        )
   HostRaidDegraded:
     set: essential
     file: host-health
@@ -1641,10 +1678,14 @@ alerts:
       observed: |-
         label_join(
           # The fault.
-          max by (job, instance) (
-            resets(host_boot_age_seconds[6h]) and on (instance) rpi_reset_cause{cause="under_voltage"} == 1
-            or resets((node_time_seconds - node_boot_time_seconds or host_boot_age_seconds)[1h:1m])
-          ) >= <<reboots>>,
+          (
+            max by (job, instance) (
+              resets(host_boot_age_seconds[6h]) and on (instance) rpi_reset_cause{cause="under_voltage"} == 1
+              or resets((node_time_seconds - node_boot_time_seconds or host_boot_age_seconds)[1h:1m])
+            ) >= <<reboots>>
+          )
+          # A target that is down has no data.
+          unless on (job, instance) ((gjallarhorn:held{alertname="HostRebootLoop"} >= <<for_seconds>> or gjallarhorn:held{alertname="HostRebootLoop"} and on (alert_id) (gjallarhorn:alert:open{alertname="HostRebootLoop"} and <<fired>>)) and on (job, instance) up == 0),
           "alert_id", "/", "job", "instance"
         )
         # The data that shows health.
@@ -1702,7 +1743,9 @@ alerts:
             max by (job, instance, chip) (
               node_hwmon_temp_celsius
               >= on (job, instance, chip, sensor) group_left ()
-              min by (job, instance, chip, sensor) ((node_hwmon_temp_crit_celsius > 40) < 130) - <<degrees_below>>
+              min by (job, instance, chip, sensor) (
+                (node_hwmon_temp_crit_celsius{chip=~"platform_coretemp.*|pci0000:00_0000:00:1._3|thermal_thermal_zone.*|nvme.*"} > 40) < 130
+              ) - <<degrees_below>>
               or host_chip_temperature_celsius >= ((host_chip_temperature_limit_celsius > 40) < 130 or 0 * host_chip_temperature_celsius + 102) - <<degrees_below>>
             )
             # What keeps it firing.
@@ -1710,7 +1753,9 @@ alerts:
               max by (job, instance, chip) (
                 node_hwmon_temp_celsius
                 >= on (job, instance, chip, sensor) group_left ()
-                min by (job, instance, chip, sensor) ((node_hwmon_temp_crit_celsius > 40) < 130) - <<degrees_below>> - 3
+                min by (job, instance, chip, sensor) (
+                  (node_hwmon_temp_crit_celsius{chip=~"platform_coretemp.*|pci0000:00_0000:00:1._3|thermal_thermal_zone.*|nvme.*"} > 40) < 130
+                ) - <<degrees_below>> - 3
                 or host_chip_temperature_celsius >= ((host_chip_temperature_limit_celsius > 40) < 130 or 0 * host_chip_temperature_celsius + 102) - <<degrees_below>> - 3
               )
             )
@@ -2490,13 +2535,17 @@ alerts:
       observed: |-
         label_join(
           # The fault.
-          max by (job, instance) (
-            max_over_time(rpi_throttle_active{condition=~"throttled|frequency_capped"}[90s])
-            or rpi_throttle_active{condition=~"throttled|frequency_capped"}
-            or (max_over_time(rpi_throttle_active{condition="soft_temperature_limit"}[90s]) or rpi_throttle_active{condition="soft_temperature_limit"}) and on (job, instance) (
-              rpi_board_info{soc!~"|bcm2708|bcm2709|bcm2710|bcm283."} or rpi_temperature_celsius{sensor=~"soc|soc_kernel"} >= 80
-            )
-          ) == 1,
+          (
+            max by (job, instance) (
+              max_over_time(rpi_throttle_active{condition=~"throttled|frequency_capped"}[90s])
+              or rpi_throttle_active{condition=~"throttled|frequency_capped"}
+              or (max_over_time(rpi_throttle_active{condition="soft_temperature_limit"}[90s]) or rpi_throttle_active{condition="soft_temperature_limit"}) and on (job, instance) (
+                rpi_board_info{soc!~"|bcm2708|bcm2709|bcm2710|bcm283."} or rpi_temperature_celsius{sensor=~"soc|soc_kernel"} >= 80
+              )
+            ) == 1
+          )
+          # A target that is down has no data.
+          unless on (job, instance) ((gjallarhorn:held{alertname="PiThrottled"} >= <<for_seconds>> or gjallarhorn:held{alertname="PiThrottled"} and on (alert_id) (gjallarhorn:alert:open{alertname="PiThrottled"} and <<fired>>)) and on (job, instance) up == 0),
           "alert_id", "/", "job", "instance"
         )
         # The data that shows health.
@@ -2590,9 +2639,13 @@ alerts:
       observed: |-
         label_join(
           # The fault.
-          floor(increase(rpi_throttle_events_total{condition="under_voltage"}[10m])) > 0
-          or
-          0 * rpi_throttle_active{condition="under_voltage"} unless rpi_throttle_active{condition="under_voltage"} == 0,
+          (
+            floor(increase(rpi_throttle_events_total{condition="under_voltage"}[10m])) > 0
+            or
+            0 * rpi_throttle_active{condition="under_voltage"} unless rpi_throttle_active{condition="under_voltage"} == 0
+          )
+          # A target that is down has no data.
+          unless on (job, instance) ((gjallarhorn:held{alertname="PiUnderVoltage"} >= <<for_seconds>> or gjallarhorn:held{alertname="PiUnderVoltage"} and on (alert_id) (gjallarhorn:alert:open{alertname="PiUnderVoltage"} and <<fired>>)) and on (job, instance) up == 0),
           "alert_id", "/", "job", "instance"
         )
         # The data that shows health.
@@ -2779,15 +2832,19 @@ alerts:
       observed: |-
         label_join(
           # The fault.
-          max by (job, instance) (
-            gjallarhorn_router_dead_letters_total > min_over_time(gjallarhorn_router_dead_letters_total[1h])
+          (
+            max by (job, instance) (
+              gjallarhorn_router_dead_letters_total > min_over_time(gjallarhorn_router_dead_letters_total[1h])
+            )
+            # What keeps it firing.
+            or on (job, instance) (
+              gjallarhorn:last{alertname="RouterDeadLetters"}
+              and on (job, instance) (increase(gjallarhorn_router_dead_letters_total[1h]) > 0 and gjallarhorn_router_dead_letters_total)
+            )
+            and on (job, instance) (gjallarhorn:held{alertname="RouterDeadLetters"} >= <<for_seconds>> or gjallarhorn:held{alertname="RouterDeadLetters"} and on (alert_id) (gjallarhorn:alert:open{alertname="RouterDeadLetters"} and <<fired>>))
           )
-          # What keeps it firing.
-          or on (job, instance) (
-            gjallarhorn:last{alertname="RouterDeadLetters"}
-            and on (job, instance) (increase(gjallarhorn_router_dead_letters_total[1h]) > 0 and gjallarhorn_router_dead_letters_total)
-          )
-          and on (job, instance) (gjallarhorn:held{alertname="RouterDeadLetters"} >= <<for_seconds>> or gjallarhorn:held{alertname="RouterDeadLetters"} and on (alert_id) (gjallarhorn:alert:open{alertname="RouterDeadLetters"} and <<fired>>)),
+          # A target that is down has no data.
+          unless on (job, instance) ((gjallarhorn:held{alertname="RouterDeadLetters"} >= <<for_seconds>> or gjallarhorn:held{alertname="RouterDeadLetters"} and on (alert_id) (gjallarhorn:alert:open{alertname="RouterDeadLetters"} and <<fired>>)) and on (job, instance) up == 0),
           "alert_id", "/", "job", "instance"
         )
         # The data that shows health.

@@ -95,10 +95,14 @@ groups:
     expr: |-
       label_join(
         # The fault.
-        max by (job, instance) (
-          resets(host_boot_age_seconds[6h]) and on (instance) rpi_reset_cause{cause="under_voltage"} == 1
-          or resets((node_time_seconds - node_boot_time_seconds or host_boot_age_seconds)[1h:1m])
-        ) >= 3,
+        (
+          max by (job, instance) (
+            resets(host_boot_age_seconds[6h]) and on (instance) rpi_reset_cause{cause="under_voltage"} == 1
+            or resets((node_time_seconds - node_boot_time_seconds or host_boot_age_seconds)[1h:1m])
+          ) >= 3
+        )
+        # A target that is down has no data.
+        unless on (job, instance) (gjallarhorn:held{alertname="HostRebootLoop"} and on (job, instance) up == 0),
         "alert_id", "/", "job", "instance"
       )
       # The data that shows health.
@@ -157,7 +161,9 @@ groups:
     expr: |-
       label_join(
         # The fault.
-        floor(max by (job, instance) (increase(node_vmstat_oom_kill[15m]) or increase(host_oom_kills_total[15m]))) > 0 and on (job, instance) gjallarhorn:term:memory_at_kills < 10,
+        (floor(max by (job, instance) (increase(node_vmstat_oom_kill[15m]) or increase(host_oom_kills_total[15m]))) > 0 and on (job, instance) gjallarhorn:term:memory_at_kills < 10)
+        # A target that is down has no data.
+        unless on (job, instance) (gjallarhorn:held{alertname="HostOutOfMemory"} >= 120 and on (job, instance) up == 0),
         "alert_id", "/", "job", "instance"
       )
       # The data that shows health.
@@ -179,7 +185,9 @@ groups:
     expr: |-
       label_join(
         # The fault.
-        floor(max by (job, instance) (increase(node_vmstat_oom_kill[15m]) or increase(host_oom_kills_total[15m]))) > 0 unless on (job, instance) gjallarhorn:term:memory_at_kills < 10,
+        (floor(max by (job, instance) (increase(node_vmstat_oom_kill[15m]) or increase(host_oom_kills_total[15m]))) > 0 unless on (job, instance) gjallarhorn:term:memory_at_kills < 10)
+        # A target that is down has no data.
+        unless on (job, instance) (gjallarhorn:held{alertname="HostMemoryLimitReached"} >= 120 and on (job, instance) up == 0),
         "alert_id", "/", "job", "instance"
       )
       # The data that shows health.
@@ -223,9 +231,13 @@ groups:
     expr: |-
       label_join(
         # The fault.
-        floor(sum by (job, instance) (max by (job, instance, controller) (
-          increase(node_edac_correctable_errors_total[1d]) or increase(host_memory_corrected_errors_total[1d])
-        ))) > 10,
+        (
+          floor(sum by (job, instance) (max by (job, instance, controller) (
+            increase(node_edac_correctable_errors_total[1d]) or increase(host_memory_corrected_errors_total[1d])
+          ))) > 10
+        )
+        # A target that is down has no data.
+        unless on (job, instance) (gjallarhorn:held{alertname="EccCorrected"} and on (job, instance) up == 0),
         "alert_id", "/", "job", "instance"
       )
       # The data that shows health.
@@ -253,7 +265,9 @@ groups:
           max by (job, instance, chip) (
             node_hwmon_temp_celsius
             >= on (job, instance, chip, sensor) group_left ()
-            min by (job, instance, chip, sensor) ((node_hwmon_temp_crit_celsius > 40) < 130) - 5
+            min by (job, instance, chip, sensor) (
+              (node_hwmon_temp_crit_celsius{chip=~"platform_coretemp.*|pci0000:00_0000:00:1._3|thermal_thermal_zone.*|nvme.*"} > 40) < 130
+            ) - 5
             or host_chip_temperature_celsius >= ((host_chip_temperature_limit_celsius > 40) < 130 or 0 * host_chip_temperature_celsius + 102) - 5
           )
           # What keeps it firing.
@@ -261,7 +275,9 @@ groups:
             max by (job, instance, chip) (
               node_hwmon_temp_celsius
               >= on (job, instance, chip, sensor) group_left ()
-              min by (job, instance, chip, sensor) ((node_hwmon_temp_crit_celsius > 40) < 130) - 5 - 3
+              min by (job, instance, chip, sensor) (
+                (node_hwmon_temp_crit_celsius{chip=~"platform_coretemp.*|pci0000:00_0000:00:1._3|thermal_thermal_zone.*|nvme.*"} > 40) < 130
+              ) - 5 - 3
               or host_chip_temperature_celsius >= ((host_chip_temperature_limit_celsius > 40) < 130 or 0 * host_chip_temperature_celsius + 102) - 5 - 3
             )
           )

@@ -52,9 +52,13 @@ groups:
     expr: |-
       label_join(
         # The fault.
-        floor(increase(rpi_throttle_events_total{condition="under_voltage"}[10m])) > 0
-        or
-        0 * rpi_throttle_active{condition="under_voltage"} unless rpi_throttle_active{condition="under_voltage"} == 0,
+        (
+          floor(increase(rpi_throttle_events_total{condition="under_voltage"}[10m])) > 0
+          or
+          0 * rpi_throttle_active{condition="under_voltage"} unless rpi_throttle_active{condition="under_voltage"} == 0
+        )
+        # A target that is down has no data.
+        unless on (job, instance) (gjallarhorn:held{alertname="PiUnderVoltage"} and on (job, instance) up == 0),
         "alert_id", "/", "job", "instance"
       )
       # The data that shows health.
@@ -310,13 +314,17 @@ groups:
     expr: |-
       label_join(
         # The fault.
-        max by (job, instance) (
-          max_over_time(rpi_throttle_active{condition=~"throttled|frequency_capped"}[90s])
-          or rpi_throttle_active{condition=~"throttled|frequency_capped"}
-          or (max_over_time(rpi_throttle_active{condition="soft_temperature_limit"}[90s]) or rpi_throttle_active{condition="soft_temperature_limit"}) and on (job, instance) (
-            rpi_board_info{soc!~"|bcm2708|bcm2709|bcm2710|bcm283."} or rpi_temperature_celsius{sensor=~"soc|soc_kernel"} >= 80
-          )
-        ) == 1,
+        (
+          max by (job, instance) (
+            max_over_time(rpi_throttle_active{condition=~"throttled|frequency_capped"}[90s])
+            or rpi_throttle_active{condition=~"throttled|frequency_capped"}
+            or (max_over_time(rpi_throttle_active{condition="soft_temperature_limit"}[90s]) or rpi_throttle_active{condition="soft_temperature_limit"}) and on (job, instance) (
+              rpi_board_info{soc!~"|bcm2708|bcm2709|bcm2710|bcm283."} or rpi_temperature_celsius{sensor=~"soc|soc_kernel"} >= 80
+            )
+          ) == 1
+        )
+        # A target that is down has no data.
+        unless on (job, instance) (gjallarhorn:held{alertname="PiThrottled"} >= 120 and on (job, instance) up == 0),
         "alert_id", "/", "job", "instance"
       )
       # The data that shows health.

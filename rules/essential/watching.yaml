@@ -1172,15 +1172,19 @@ groups:
     expr: |-
       label_join(
         # The fault.
-        max by (job, instance) (
-          gjallarhorn_router_dead_letters_total > min_over_time(gjallarhorn_router_dead_letters_total[1h])
+        (
+          max by (job, instance) (
+            gjallarhorn_router_dead_letters_total > min_over_time(gjallarhorn_router_dead_letters_total[1h])
+          )
+          # What keeps it firing.
+          or on (job, instance) (
+            gjallarhorn:last{alertname="RouterDeadLetters"}
+            and on (job, instance) (increase(gjallarhorn_router_dead_letters_total[1h]) > 0 and gjallarhorn_router_dead_letters_total)
+          )
+          and on (job, instance) gjallarhorn:held{alertname="RouterDeadLetters"}
         )
-        # What keeps it firing.
-        or on (job, instance) (
-          gjallarhorn:last{alertname="RouterDeadLetters"}
-          and on (job, instance) (increase(gjallarhorn_router_dead_letters_total[1h]) > 0 and gjallarhorn_router_dead_letters_total)
-        )
-        and on (job, instance) gjallarhorn:held{alertname="RouterDeadLetters"},
+        # A target that is down has no data.
+        unless on (job, instance) (gjallarhorn:held{alertname="RouterDeadLetters"} and on (job, instance) up == 0),
         "alert_id", "/", "job", "instance"
       )
       # The data that shows health.

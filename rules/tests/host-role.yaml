@@ -137,3 +137,11 @@ tests:
               runbook_url: "/runbooks/HostRaidDegraded"
               condition: "host_raid_missing_members > 0"
               evidence: "fault 360 360 HostRaidDegraded/warning/e/odin/md0\ninterval 60"
+
+  - name: an input of the mainboard without a sensor does not ring
+    interval: 1m
+    input_series:
+      - {series: 'node_hwmon_temp_celsius{job="node",instance="odin",chip="platform_nct6775_656",sensor="temp6"}', values: 95x15}
+      - {series: 'node_hwmon_temp_crit_celsius{job="node",instance="odin",chip="platform_nct6775_656",sensor="temp6"}', values: 100x15}
+    alert_rule_test:
+      - {alertname: HostTooHot, eval_time: 15m, exp_alerts: []}

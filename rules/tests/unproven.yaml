@@ -1,5 +1,5 @@
 # A fault that is out of sight is not repaired. `promtool test rules rules/tests/*.yaml`
-rule_files: [../essential/house.yaml, ../essential/smart.yaml, ../house/ipmi.yaml]
+rule_files: [../essential/house.yaml, ../essential/pi.yaml, ../essential/smart.yaml, ../house/ipmi.yaml]
 evaluation_interval: 2m
 
 tests:
@@ -55,3 +55,13 @@ tests:
       - expr: group by (serial, alert_state) (count_over_time(gjallarhorn:alert:state{alertname="SmartDiskGone",alert_state!~"fault|no_data"}[40m]))
         eval_time: 40m
         exp_samples: [{labels: '{serial="A",alert_state="unproven"}', value: 1}, {labels: '{serial="B",alert_state="healthy"}', value: 1}]
+
+  - name: a Pi with a weak supply dies, and has no data from then on
+    interval: 2m
+    input_series:
+      - {series: 'rpi_throttle_events_total{job="e",instance="pi-5",condition="under_voltage"}', values: 0+1x5 stale}
+      - {series: 'up{job="e",instance="pi-5"}', values: 1x5 0x9}
+    promql_expr_test:
+      - expr: max(gjallarhorn:alert:last_seen{alertname="PiUnderVoltage"})
+        eval_time: 18m
+        exp_samples: [{labels: '{}', value: 600}]

@@ -164,6 +164,13 @@ fn check(group: &Group, alert: &Alert, values: &Values, names: &mut Names) -> Re
             bracketed(&names.fill(stays)?)
         );
     }
+    if alert.looks_back {
+        let firing = firing(&own(HELD, group, alert));
+        fault = format!(
+            "{}\n# A target that is down has no data.\nunless on ({labels}) ({firing} and on (job, instance) up == 0)",
+            bracketed(&fault)
+        );
+    }
     if let Some(subject) = &alert.subject {
         let subject = bracketed(&format!("1, {}", names.fill(subject)?));
         fault = format!(

@@ -148,6 +148,9 @@ pub(crate) struct Alert {
     pub(crate) wait: Span,
     /// The fault.
     pub(crate) expr: String,
+    /// Its `expr` counts events in a window, so it finds them also while their target is down.
+    #[serde(default)]
+    pub(crate) looks_back: bool,
     /// The fault in the plain rule, if that is not `expr`.
     pub(crate) plain: Option<String>,
     /// In place of those of its group.

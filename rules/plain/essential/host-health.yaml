@@ -158,7 +158,9 @@ groups:
       max by (job, instance, chip) (
         node_hwmon_temp_celsius
         >= on (job, instance, chip, sensor) group_left ()
-        min by (job, instance, chip, sensor) ((node_hwmon_temp_crit_celsius > 40) < 130) - 5
+        min by (job, instance, chip, sensor) (
+          (node_hwmon_temp_crit_celsius{chip=~"platform_coretemp.*|pci0000:00_0000:00:1._3|thermal_thermal_zone.*|nvme.*"} > 40) < 130
+        ) - 5
         or host_chip_temperature_celsius >= ((host_chip_temperature_limit_celsius > 40) < 130 or 0 * host_chip_temperature_celsius + 102) - 5
       )
     for: 10m

@@ -4,10 +4,12 @@ groups:
   - name: gjallarhorn-house-hosts
     roles: [host]
     terms:
-      # Some sensors report a limit of 0 or 65,261 °C.
+      # Some sensors report a limit of 0 or 65,261 °C. Only CPUs and NVMe disks count: a mainboard has inputs without a sensor.
       limit: |-
         on (job, instance, chip, sensor) group_left ()
-        min by (job, instance, chip, sensor) ((node_hwmon_temp_crit_celsius > 40) < 130)
+        min by (job, instance, chip, sensor) (
+          (node_hwmon_temp_crit_celsius{chip=~"platform_coretemp.*|pci0000:00_0000:00:1._3|thermal_thermal_zone.*|nvme.*"} > 40) < 130
+        )
       # AMD's driver reports no limit. Its CPUs may run at 95 °C by design, so their alert begins at 97 °C.
       chip_limit: (host_chip_temperature_limit_celsius > 40) < 130 or 0 * host_chip_temperature_celsius + 102
       # These fail on healthy hosts, for example without internet, or without the hardware that they are for. node_exporter does not
@@ -94,6 +96,7 @@ groups:
             or resets((node_time_seconds - node_boot_time_seconds or host_boot_age_seconds)[1h:1m])
           ) >= ${reboots}
         condition: resets(host_boot_age_seconds[1h]) >= ${reboots}
+        looks_back: true
         identity: [job, instance]
         healthy: |-
           host_boot_age_seconds
@@ -168,6 +171,7 @@ groups:
       - alert: HostOutOfMemory
         for: 2m
         expr: ${kills} > 0 and on (job, instance) ${memory_at_kills} < ${percent_at_kill}
+        looks_back: true
         identity: [job, instance]
         healthy: |-
           (node_memory_MemAvailable_bytes and node_memory_MemTotal_bytes or host_memory_usable_bytes)
@@ -195,6 +199,7 @@ groups:
         # All other kills. Where Kubernetes knows the pod, AppOutOfMemory names it and comes first. `memory_at_kills` may be 15 s late.
         for: 2m
         expr: ${kills} > 0 unless on (job, instance) ${memory_at_kills} < ${percent_at_kill}
+        looks_back: true
         identity: [job, instance]
         healthy: ${kills_counted}
         tile: a program hit its RAM limit
@@ -248,6 +253,7 @@ groups:
             increase(node_edac_correctable_errors_total[1d]) or increase(host_memory_corrected_errors_total[1d])
           ))) > ${errors}
         condition: increase(host_memory_corrected_errors_total[1d]) > ${errors}
+        looks_back: true
         identity: [job, instance]
         healthy: |-
           node_edac_correctable_errors_total

@@ -41,6 +41,7 @@ groups:
           0 * rpi_throttle_active{condition="under_voltage"} unless rpi_throttle_active{condition="under_voltage"} == 0
         condition: |-
           increase(rpi_throttle_events_total{condition="under_voltage"}[10m]) > 0 or rpi_throttle_active{condition="under_voltage"} == 1
+        looks_back: true
         identity: [job, instance]
         healthy: |-
           rpi_throttle_events_total{condition="under_voltage"}
@@ -127,6 +128,7 @@ groups:
             )
           ) == 1
         condition: rpi_throttle_active{condition!="under_voltage"} == 1
+        looks_back: true
         identity: [job, instance]
         healthy: |-
           ${throttled}

@@ -800,6 +800,7 @@ groups:
         while: |-
           ${last}
           and on (job, instance) (increase(gjallarhorn_router_dead_letters_total[1h]) > 0 and gjallarhorn_router_dead_letters_total)
+        looks_back: true
         identity: [job, instance]
         healthy: |-
           gjallarhorn_router_dead_letters_total
