@@ -103,15 +103,17 @@ terms:
     and on () @watchdog
   # What the alerts with the matchers %1 add to a verdict: 0.5 without data, 100 while they wait, 200 for a warning, 300 if critical.
   # The severity of an alert that fires is the user's, and that of its state the shipped one.
+  # AlertmanagerNotSending counts only when it fires: one failed attempt keeps it pending for ten minutes.
   alarms: >-
     0.5 * gjallarhorn:alert:state{%1,alert_state="no_data",severity!="info"} ^ 0
+    and on (alertname, instance, target) ALERTS{alertstate="firing"}
     or ignoring (alertstate, alert_state, alert_id, alert_group, rules, severity, default_severity) (
       300 * ALERTS{%1,alertstate="firing",severity="critical"}
       or 200 * ALERTS{%1,alertstate="firing",severity!~"info|none"}
       or 100 * ALERTS{%1,severity!~"info|none"} or 0 * ALERTS{%1,default_severity!=""}
     )
     or ignoring (alertstate, alert_state, alert_id, alert_group, rules, severity, default_severity)
-    100 * gjallarhorn:alert:state{%1,alert_state="fault",severity!="info"} ^ 0
+    100 * gjallarhorn:alert:state{%1,alert_state="fault",severity!="info",alertname!="AlertmanagerNotSending"} ^ 0
   firing: ALERTS{@host,alertstate="firing",alertname!~"Watchdog|InfoInhibitor",severity=~"%1"}
   # To be matched with a selected series: the alerts %1 that ring, with the further matchers %2. What they name is not green.
   ringing: ALERTS{alertstate="firing",severity=~"critical|warning",alertname=~"%1"%2}

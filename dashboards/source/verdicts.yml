@@ -33,6 +33,8 @@ pool:
         or zfs_pool_expected and on (instance, pool) @ringing(.*; ,vdev!="")
     # So it is for a moment, when a scrub reopens its disks.
     - {unknown: OFFLINE, when: 'zfs_pool_state{state="offline"} == 1'}
+    # ZFS calls a disk ONLINE from the start of its resilver, and its pool too.
+    - {unknown: resilvering, when: 'zfs_scan_active{function="resilver"} == 1 or zfs_disk_repair_order{step="wait",state="online"}'}
     - unknown: SMART not read
       when: zfs_pool_expected and on (job, instance) @smart_stopped or zfs_disk_info and on (instance, serial) @smart_unread
     - unknown: no data

@@ -252,7 +252,7 @@ groups:
     expr: |-
       0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
       or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"} - 1
-        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|unproven|expired"}[1ms])
+        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|off|unproven|expired"}[1ms])
       or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}
     labels:
       alert_group: gjallarhorn-house
@@ -750,7 +750,7 @@ groups:
     expr: |-
       0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
       or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"} - 1
-        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|unproven|expired"}[1ms])
+        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|off|unproven|expired"}[1ms])
       or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}
     labels:
       alert_group: gjallarhorn-house

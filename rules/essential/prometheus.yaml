@@ -194,7 +194,7 @@ groups:
     expr: |-
       0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-prometheus"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
       or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-prometheus"} - 1
-        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|unproven|expired"}[1ms])
+        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|off|unproven|expired"}[1ms])
       or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-prometheus"}
     labels:
       alert_group: gjallarhorn-prometheus

@@ -303,7 +303,7 @@ groups:
     expr: |-
       0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
       or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} - 1
-        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|unproven|expired"}[1ms])
+        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|off|unproven|expired"}[1ms])
       or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}
     labels:
       alert_group: gjallarhorn-watching
@@ -430,7 +430,7 @@ groups:
         {{- range query `floor(bottomk(100, (gjallarhorn:alert:last_seen{severity!="info"} > 0 or (gjallarhorn:alert:last_seen > 0) + 1e10) and on (alertname, severity, alert_id) gjallarhorn:alert:state{alert_state="no_data"}) % 1e10)` }}
         no_data {{ $now }} {{ printf "%.0f" .Value }} {{ with .Labels }}{{ .alertname }}/{{ .severity }}/{{ printf (or (and (match "[[:cntrl:]]" .alert_id) "%q") "%s") .alert_id }}{{ end }}
         {{- end }}
-        {{- range query `floor(topk(100, (last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|unproven|expired",severity!="info"}[6h]) + 1e10 or last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|unproven|expired",severity="info"}[6h])) unless on (alertname, severity, alert_id) gjallarhorn:alert:last_seen > 0) % 1e10)` }}
+        {{- range query `floor(topk(100, (last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|off|unproven|expired",severity!="info"}[6h]) + 1e10 or last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|off|unproven|expired",severity="info"}[6h])) unless on (alertname, severity, alert_id) gjallarhorn:alert:last_seen > 0) % 1e10)` }}
         {{ .Labels.alert_state }} {{ printf "%.0f %.0f" .Value .Value }} {{ with .Labels }}{{ .alertname }}/{{ .severity }}/{{ printf (or (and (match "[[:cntrl:]]" .alert_id) "%q") "%s") .alert_id }}{{ end }}
         {{- end }}
       over: 'prometheus: heartbeat lost, always-on alert cleared'
@@ -808,7 +808,7 @@ groups:
     expr: |-
       0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
       or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} - 1
-        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|unproven|expired"}[1ms])
+        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|off|unproven|expired"}[1ms])
       or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}
     labels:
       alert_group: gjallarhorn-watching
@@ -1310,7 +1310,7 @@ groups:
     expr: |-
       0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-router"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
       or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-router"} - 1
-        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|unproven|expired"}[1ms])
+        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|off|unproven|expired"}[1ms])
       or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-router"}
     labels:
       alert_group: gjallarhorn-router

@@ -537,7 +537,7 @@ groups:
     expr: |-
       0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
       or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"} - 1
-        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|unproven|expired"}[1ms])
+        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|off|unproven|expired"}[1ms])
       or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}
     labels:
       alert_group: gjallarhorn-zfs
@@ -1309,7 +1309,7 @@ groups:
     expr: |-
       0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
       or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"} - 1
-        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|unproven|expired"}[1ms])
+        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|off|unproven|expired"}[1ms])
       or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}
     labels:
       alert_group: gjallarhorn-zfs

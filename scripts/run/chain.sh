@@ -146,10 +146,14 @@ chain() { # HOST INTERVAL WAIT GROUP_INTERVAL REPEAT SETTLE RESEND
   rules
   start router "$programs/gjallarhorn-router" serve --config "$state/router.yml"
   ready router "$here:19193" /-/ready
+  alertmanager
+  prometheus "$7"
+}
+
+alertmanager() {
   start alertmanager tests/rig/peers/peer.sh alertmanager --config.file="$state/alertmanager.yml" \
     --storage.path="$state/alertmanager" --web.listen-address="$here:19093" --cluster.listen-address=
   ready alertmanager "$here:19093" /-/ready
-  prometheus "$7"
 }
 
 prometheus() { # RESEND

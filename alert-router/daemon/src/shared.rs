@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use gjallarhorn_engine::{
     Draft, Engine, Next, Notification, PartnerView, SenderStatus, TargetName, TargetStatus,
+    Timestamp,
 };
 use gjallarhorn_service::lock;
 use tokio::sync::{mpsc, oneshot, watch};
@@ -50,6 +51,7 @@ pub struct Shared {
     weekly_report: Mutex<Vec<TargetName>>,
     /// The rate limits that the targets have announced, for the workers after a reload.
     rate_limits: Mutex<Vec<StoredRateLimit>>,
+    last_run: Mutex<Option<LastRun>>,
     /// How often the engine has changed since the start.
     changes: AtomicU64,
     /// Locked before the engine.
@@ -57,6 +59,18 @@ pub struct Shared {
     /// Asks for a comparison with Alertmanager, if there is one. The value is dropped when that is
     /// done. Each reload starts the comparisons again, with a new channel.
     pub(crate) comparisons: Mutex<Option<mpsc::Sender<oneshot::Sender<()>>>>,
+}
+
+/// What the journal says about the last run of the router. It is kept until the history has all
+/// about the time since, so a reload loses nothing.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct LastRun {
+    /// The time of its last record.
+    pub(crate) until: Timestamp,
+    /// Whether that is the checkpoint of a stop.
+    pub(crate) was_stopped: bool,
+    /// When this run began.
+    pub(crate) followed_at: Instant,
 }
 
 /// What is seen of the partner.
@@ -130,10 +144,16 @@ impl Shared {
             site,
             weekly_report,
             rate_limits: Mutex::default(),
+            last_run: Mutex::default(),
             changes,
             partner,
             comparisons: Mutex::default(),
         })
+    }
+
+    /// The run before this one, until the history has the time between the two.
+    pub(crate) fn last_run(&self) -> MutexGuard<'_, Option<LastRun>> {
+        lock(&self.last_run)
     }
 
     /// Finds out now which alerts Alertmanager no longer has. It reports an end up to a minute

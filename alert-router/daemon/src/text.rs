@@ -3,11 +3,11 @@
 /// The most characters that are repeated of an answer of a server.
 const MAX_SHOWN: usize = 200;
 
-/// At most `longest` characters of `text`. Control characters are left out, because they could
-/// forge a log line or change a terminal.
+/// At most `longest` characters of `text`, without those that could forge a log line, change a
+/// terminal or reverse the text.
 pub fn printable(text: &str, longest: usize) -> String {
     text.chars()
-        .filter(|letter| !letter.is_control())
+        .filter(|letter| !gjallarhorn_text::controls_display(*letter))
         .take(longest)
         .collect()
 }
@@ -24,6 +24,12 @@ pub fn first_names(names: impl Iterator<Item = String>, count: usize) -> String 
         return all.join(", ");
     }
     format!("{} and {} more", all[..count].join(", "), all.len() - count)
+}
+
+/// A key by which `pi-2` sorts before `pi-10`.
+pub fn natural_order(name: &str) -> (String, usize, String) {
+    let stem = name.trim_end_matches(|letter: char| letter.is_ascii_digit());
+    (stem.to_owned(), name.len(), name.to_owned())
 }
 
 /// `node swap on`, of `NodeSwapOn`.

@@ -44,6 +44,12 @@ pub enum DecisionKind {
     NoLongerInhibited,
     /// Something else holds an alert than before, or it holds until another time.
     Held,
+    /// Nothing holds the alerts of a group any more.
+    Released,
+    /// An episode has got another subject, or a more severe alert. The reason is its text.
+    Joined,
+    /// What Prometheus saw while the router did not run.
+    Meanwhile,
     /// The webhook changed nothing.
     Duplicate,
     /// A webhook, an alert or the outcome of an attempt was ignored.
@@ -151,11 +157,9 @@ impl Entry<'_> {
         self
     }
 
-    /// Says whether a person has heard of the episode of its group that has this number.
-    pub(crate) fn rang(self, number: u64, is_heard: bool) -> Self {
-        if let Some(group) = self.0.group.clone().filter(|_| is_heard) {
-            self.0.episodes.push(EpisodeNews::Rang { group, number });
-        }
+    /// Adds what is new about an episode.
+    pub(crate) fn episode_news(self, news: Option<EpisodeNews>) -> Self {
+        self.0.episodes.extend(news);
         self
     }
 

@@ -10,6 +10,8 @@ pub(crate) enum Ending {
     Recovered,
     /// The thing that it was about is gone on purpose.
     Removed,
+    /// The owner's settings have ended it.
+    SwitchedOff,
     /// What showed the fault was wiped, as by a boot.
     Unproven,
     /// Prometheus says nothing about it any more.
@@ -22,6 +24,7 @@ impl Ending {
         match self {
             Self::Recovered => "over",
             Self::Removed => "removed",
+            Self::SwitchedOff => "alert switched off",
             Self::Unproven => "not seen repaired",
             Self::NoLongerReported => "no longer reported",
         }

@@ -10,10 +10,10 @@ use crate::decision::Decision;
 use crate::event::{Event, Suppression};
 use crate::fault::{Fault, Part};
 use crate::names::{AlertKey, AttemptId, GroupId, TargetName};
-use crate::notification::Notification;
+use crate::notification::{Notification, NotifiedGroup};
 use crate::partner::{self, PartnerReport, PartnerView};
 use crate::plan::{self, Next};
-use crate::policy::Policy;
+use crate::policy::{Policy, Severity};
 use crate::reaction::OpenMessage;
 use crate::render::muted::Muted;
 use crate::render::{self, Draft, FiringGroup, GraphSubject, GroupDetails};
@@ -196,7 +196,8 @@ impl Engine {
 
     /// The most important notification for `target` at `now`.
     pub fn next(&self, target: &TargetName, now: Timestamp) -> Next {
-        plan::next(&self.state, &self.policy, target, now, self.policy.storm)
+        let next = plan::next(&self.state, &self.policy, target, now, self.policy.storm);
+        plan::or_end_edit(next, &self.state, &self.policy, target, now)
     }
 
     /// The same as [`Engine::next`], for a router that may have a partner. `combine` joins all
@@ -209,12 +210,13 @@ impl Engine {
         combine: bool,
         view: Option<&PartnerView>,
     ) -> Next {
-        partner::next(
+        let next = partner::next(
             &self.state,
             &self.policy,
             (target, now, if combine { 1 } else { self.policy.storm }),
             view,
-        )
+        );
+        plan::or_end_edit(next, &self.state, &self.policy, target, now)
     }
 
     /// The answer to a partner. Leave out the groups if it has got them, and no event was applied
@@ -371,6 +373,19 @@ impl Engine {
     /// The alert may be silenced or over by now, or fire again.
     pub fn needs_comparison_since(&self, notification: &Notification) -> Option<Timestamp> {
         plan::old_news::compare_since(&self.state, &self.policy, notification)
+    }
+
+    /// Whether a notification for a silent target is a warning that others get only after the
+    /// quiet hours.
+    pub fn is_in_quiet_hours(&self, notification: &Notification) -> bool {
+        let is_held = |notified: &NotifiedGroup| {
+            let group = self.state.groups.get(&notified.group);
+            let hours = group.map(|group| group.routing.quiet_hours(&self.policy));
+            hours.is_some_and(|hours| hours.end(notification.at, &self.policy.zone).is_some())
+        };
+        notification.announces()
+            && notification.severity == Severity::Warning
+            && notification.groups.iter().all(is_held)
     }
 
     /// The alert whose graph belongs to a notification, if any.

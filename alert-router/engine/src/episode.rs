@@ -22,6 +22,8 @@ pub enum EpisodeNews {
         group: GroupId,
         /// Its [`EpisodeFacts::number`].
         number: u64,
+        /// What the message said to be wrong; `None` if that is not known.
+        text: Option<String>,
     },
     /// It was none, but a late copy of the episode before it.
     LateCopy {
@@ -76,10 +78,32 @@ pub enum Standing {
     Over,
     /// The thing is gone, or a person has said so.
     Removed,
+    /// The owner's settings have ended it.
+    SwitchedOff,
     /// What showed the fault was wiped, as by a boot.
     Unproven,
     /// It ended without any news of the fault.
     NoLongerReported,
+}
+
+/// A time in which the router did not run. The history has it as an episode.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Absence {
+    /// The time of the last record before it.
+    pub from: Timestamp,
+    /// When the router started again.
+    pub until: Timestamp,
+    /// Otherwise the router may have run for a while after `from`.
+    pub was_stopped: bool,
+    /// What Prometheus saw in that time, as lines for people.
+    pub meanwhile: Vec<String>,
+    /// The highest severity of the alerts in those lines.
+    pub severity: Option<Severity>,
+}
+
+impl Absence {
+    /// The id that stands for the group of such an episode.
+    pub const GROUP: &str = "away";
 }
 
 impl EpisodeFacts {

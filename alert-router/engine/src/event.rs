@@ -5,6 +5,7 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use crate::chain::ChainBreak;
+use crate::episode::Absence;
 use crate::fault::{Fault, Part};
 use crate::names::{AlertKey, AttemptId, DeliveryId, GroupId, TargetName};
 use crate::notification::Notification;
@@ -213,6 +214,12 @@ pub enum Event {
         /// Its fault; `None` if it has none any more.
         fault: Option<Fault>,
     },
+    /// The router has not run for a while before its start. A second event about the same time
+    /// adds what Prometheus saw.
+    WasAway {
+        /// That time.
+        absence: Box<Absence>,
+    },
     /// A timer has expired; see [`crate::Engine::wake_at`].
     Clock,
 }
@@ -251,6 +258,7 @@ impl Event {
             Self::WeeklyReportSent { .. } => "weekly-report-sent",
             Self::TargetGone { .. } => "target-gone",
             Self::FaultSeen { .. } => "fault-seen",
+            Self::WasAway { .. } => "was-away",
             Self::Clock => "clock",
         }
     }

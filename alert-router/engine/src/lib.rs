@@ -134,7 +134,7 @@ pub use checkpoint::{CHECKPOINT_VERSION, RestoreError, Snapshot};
 pub use commands::Commands;
 pub use decision::{Decision, DecisionKind};
 pub use engine::{Engine, ReportedAlert, ReportedGroup, SenderStatus, TargetStatus};
-pub use episode::{EpisodeFacts, EpisodeNews, Standing};
+pub use episode::{Absence, EpisodeFacts, EpisodeNews, Standing};
 pub use event::{Outcome, Suppression};
 pub use fault::{Fault, Part};
 pub use hold::{Held, Why, in_past_tense};

@@ -90,6 +90,9 @@ pub enum Kind {
     Reminder,
     /// Something changed: the main message is edited, silent.
     Edit,
+    /// All alerts that a short message names have ended: it is edited, silent. The notification has
+    /// no groups.
+    EndEdit,
     /// The main message was deleted: it is posted again, silent.
     Repost,
     /// All alerts are resolved: a short message (mail: a reply in the thread), silent.
@@ -136,6 +139,7 @@ impl Kind {
             Self::Joined => "new message, an alert joined",
             Self::Reminder => "new message, a reminder",
             Self::Edit => "message edited",
+            Self::EndEdit => "message marked as ended",
             Self::Repost => "message posted again",
             Self::Resolved => "new message, alerts are resolved",
             Self::ResolvedLate => "new message, alerts were resolved before it could be sent",

@@ -85,13 +85,7 @@ pub(crate) fn answer(page: String) -> Answer {
 
 /// A page with a form, which the other pages may not have.
 #[must_use]
-pub(crate) fn answer_with_form(
-    status: u16,
-    title: &str,
-    here: &str,
-    refresh: Option<&str>,
-    body: &str,
-) -> Answer {
+pub(crate) fn answer_with_form(status: u16, title: &str, here: &str, body: &str) -> Answer {
     const POLICY: &str = "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
-    with_policy(status, frame(title, here, refresh, body), POLICY)
+    with_policy(status, frame(title, here, false, body), POLICY)
 }

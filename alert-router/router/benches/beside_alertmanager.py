@@ -65,7 +65,7 @@ def bench(program: str) -> dict:
             idle = {name: resident_kib(process.pid, "VmRSS") for name, process in running.items()}
             send(port)
             page = f"http://127.0.0.1:{router_port}/"
-            wait_until("all groups at the router", lambda: f"{GROUPS} things are wrong" in request(page))
+            wait_until("all groups at the router", lambda: f">{GROUPS} " in request(page).partition("<h1")[2].partition("</h1>")[0])
             time.sleep(30)
             peak = {name: resident_kib(process.pid, "VmHWM") for name, process in running.items()}
             return {"idle_kib": idle, "peak_kib": peak}

@@ -110,7 +110,7 @@ pub(crate) fn change_group(original: &[Rule], changed: &Changed<'_>) -> Result<V
             if rule.record.as_deref() == Some(STATE) && !switched_off.is_empty() {
                 let ended = with_state(
                     &format!("0 * ({}) + time()", switched_off.join(" or ")),
-                    "removed",
+                    "off",
                 );
                 rule.expr = format!("{ended}\nor on {KEY}\n{}", rule.expr);
             }
@@ -316,7 +316,7 @@ impl Variant<'_> {
             .into_iter()
             .filter(|other| self.case.values.severity.is_some() && *other != severity)
         {
-            // It fires for one evaluation, to say "removed".
+            // It fires for one evaluation, to say "off".
             let (before, now) = (self.firing(other), self.firing(severity));
             let expr = format!(
                 "{}\nand {SAME_ALERT} {before}\nunless {SAME_ALERT} {now}",
@@ -328,7 +328,7 @@ impl Variant<'_> {
                 .and_modify(|text| {
                     *text = text.replace(
                         ".Labels.format",
-                        "(reReplaceAll `^[a-z_]+` `removed` .Labels.format)",
+                        "(reReplaceAll `^[a-z_]+` `off` .Labels.format)",
                     )
                 });
             rules.push(rule);

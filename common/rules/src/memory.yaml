@@ -181,7 +181,7 @@ after:
     expr: |-
       0 * ${lasted} + time() and on ${alert} ${any_fault}
       or on ${alert} 0 * ${open} - 1
-        and on ${alert} last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|unproven|expired"}[1ms])
+        and on ${alert} last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|off|unproven|expired"}[1ms])
       or on ${alert} ${open}
 
   # RulesFailing misses a group by this. Where groups are joined, each keeps its own.

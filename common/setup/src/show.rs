@@ -12,6 +12,8 @@ use crate::yaml;
 
 /// What a dry run of the exporter's `setup` ends with if it has no work. The router reads it.
 pub const NOTHING_TO_CHANGE: &str = "Nothing has to be changed.";
+/// How the exporter proposes to probe the network. The router's `setup` looks for these words.
+pub const NETWORK_PROPOSAL: &str = "One host of the house should also watch this";
 const HIDDEN: &str = "<not shown>";
 /// A key with one of these in its name may have a secret.
 const SENSITIVE: [&str; 9] = [

@@ -12,3 +12,11 @@ pub mod words;
 pub fn is_digits(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
 }
+
+/// Whether a character moves the cursor of a terminal, separates lines, or reorders text (Unicode
+/// Bidirectional Algorithm, UAX #9).
+#[must_use]
+pub fn controls_display(letter: char) -> bool {
+    letter.is_control()
+        || matches!(letter, '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}' | '\u{200e}' | '\u{200f}' | '\u{061c}')
+}

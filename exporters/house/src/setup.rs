@@ -2,7 +2,7 @@
 //! connection from it.
 
 use gjallarhorn_service::setup::{ConfigFile, Edit, Setup, SetupError, indented};
-use gjallarhorn_setup::yaml;
+use gjallarhorn_setup::{show, yaml};
 
 use crate::config::Config;
 use crate::discover;
@@ -20,9 +20,12 @@ pub(crate) fn configure(
     // Only this host knows its UPS, so that needs no question. For the network, one host is enough.
     let mut lines = discover::ups_lines(file.section);
     let network = discover::network_lines(file.section, setup.root);
-    if !network.is_empty() {
+    if setup.requested.contains(&"house") {
+        lines.push_str(&network);
+    } else if !network.is_empty() {
         setup.print(&format!(
-            "\nOne host of the house should also watch this:\n\n{}",
+            "\n{}:\n\n{}",
+            show::NETWORK_PROPOSAL,
             indented(&discover::section(&network))
         ))?;
         if setup.may_ask && setup.confirm("\nIs it this one?", false)? {

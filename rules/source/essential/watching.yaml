@@ -619,7 +619,7 @@ groups:
             {{- range query `floor(bottomk(100, (gjallarhorn:alert:last_seen{severity!="info"} > 0 or (gjallarhorn:alert:last_seen > 0) + 1e10) and on (alertname, severity, alert_id) gjallarhorn:alert:state{alert_state="no_data"}) % 1e10)` }}
             no_data {{ $now }} {{ printf "%.0f" .Value }} ${id}
             {{- end }}
-            {{- range query `floor(topk(100, (last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|unproven|expired",severity!="info"}[6h]) + 1e10 or last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|unproven|expired",severity="info"}[6h])) unless on (alertname, severity, alert_id) gjallarhorn:alert:last_seen > 0) % 1e10)` }}
+            {{- range query `floor(topk(100, (last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|off|unproven|expired",severity!="info"}[6h]) + 1e10 or last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|off|unproven|expired",severity="info"}[6h])) unless on (alertname, severity, alert_id) gjallarhorn:alert:last_seen > 0) % 1e10)` }}
             {{ .Labels.alert_state }} {{ printf "%.0f %.0f" .Value .Value }} ${id}
             {{- end }}
 

@@ -107,7 +107,20 @@ fn a_person_acts_on_an_alert_with_the_links_of_its_message() -> Result<()> {
     })?;
     let both = json!({"version": "4", "groupKey": "odin", "receiver": "router", "alerts": [alert("tank"), alert("usb")]});
     ensure!(router.post(both.to_string().as_bytes())?.status == 200);
-    ensure!(press(&silence)?.text().contains("Silenced for 4 hours"));
+    let done = press(&silence)?.text();
+    ensure!(done.contains("Silenced for 4 hours"));
+
+    // Its Details is that of the message, so the silence can be undone without a login.
+    let details = links.iter().find(|url| url.contains("/act/open/"));
+    let details = details
+        .context("no Details")?
+        .replace("http://router.lan", "");
+    ensure!(done.contains(&format!("href=\"{details}\"")), "{done}");
+    ensure!(
+        http::get(&router.url(&details))?
+            .text()
+            .contains("Undo the silence")
+    );
     ensure!(press(&silence)?.text().contains("already"));
     let made = silences()?;
     ensure!(made.len() == 2, "{made:#?}");

@@ -217,6 +217,7 @@ pub(crate) fn follow_the_readme(hosts: &[Debian], webhook_url: &str) -> Result<S
         ("weekly report? [Y/n]", ""),
         ("URL for these requests", ""),
         ("with apt? [Y/n]", ""),
+        ("public addresses. [Y/n]", "n"),
         ("services? [Y/n]", ""),
         ("ring? [Y/n]", ""),
     ];

@@ -118,7 +118,7 @@ impl Run {
     fn assert_all_is_green(&self) -> Result<()> {
         assert_eq!(self.green_tiles_at("ok")?, TILES);
         assert_eq!(self.labels("ALERTS", "alertname")?, ["Watchdog"]);
-        assert!(self.page(19193, "/")?.contains("Nothing is wrong"));
+        assert!(self.page(19193, "/")?.contains("All is well"));
         Ok(())
     }
 }

@@ -120,7 +120,7 @@ fn a_silence_is_listed_before_its_alert_fires_and_the_alert_behind_it_is_wrong()
         .run(DEFAULT_TIMEOUT)?;
     ensure!(json.contains("\"faulty\""), "{json}");
     for (path, title) in [
-        ("/", "One thing is wrong"),
+        ("/", "A muted alert fires"),
         ("/wall", "A muted alert fires"),
     ] {
         let page = http::get(&router.url(path))?.text();

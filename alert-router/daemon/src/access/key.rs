@@ -61,6 +61,19 @@ impl Key {
         hex::encode(hmac::sign(&self.0, path.as_bytes()))
     }
 
+    /// The path of the link with another `word` for the same alert, which is valid for as long as
+    /// the link at `path`; `None` if that one is not valid.
+    #[must_use]
+    pub fn sibling(&self, path: &str, word: &str, now: Timestamp) -> Option<String> {
+        let link = path.strip_prefix(ACTIONS_PATH)?;
+        let [_, group, episode] = self.parts(link, now)?[..] else {
+            return None;
+        };
+        let until = link.rsplit('/').nth(1)?;
+        let signed = format!("{word}/{group}/{episode}/{until}");
+        Some(format!("{ACTIONS_PATH}/{signed}/{}", self.sign(&signed)))
+    }
+
     /// The parts of `/PART/…/SECONDS/SIGNATURE` before `SECONDS`, the end of its validity; `None`
     /// if the link is not valid.
     #[must_use]

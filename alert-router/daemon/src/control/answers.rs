@@ -6,6 +6,7 @@ use std::time::Duration;
 use gjallarhorn_service::text::bytes;
 
 use super::house::{Change, House, Kind, Subject, Thing, Uncopied, Verdict};
+use crate::text::natural_order;
 use crate::time::ago;
 
 /// The most lines about subjects that are not healthy.
@@ -22,63 +23,90 @@ pub struct Answer {
     pub title: &'static str,
     /// Each with the verdict that stands before it, if any. They have texts of users.
     pub lines: Vec<(Option<Verdict>, String)>,
+    /// The path of the page with what the lines only count.
+    pub rest: Option<&'static str>,
+}
+
+/// How much of a long list is shown.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Length {
+    /// Its beginning, for a phone.
+    Short,
+    /// All of it.
+    Whole,
+}
+
+impl Length {
+    const fn most(self, if_short: usize) -> usize {
+        match self {
+            Self::Short => if_short,
+            Self::Whole => usize::MAX,
+        }
+    }
 }
 
 impl Answer {
-    fn plain(title: &'static str, lines: Vec<String>) -> Answer {
-        let lines = lines.into_iter().map(|line| (None, line)).collect();
-        Answer { title, lines }
+    /// The answer with the `lines` of a length. If it is not whole, it links to the page that is.
+    fn new(
+        title: &'static str,
+        length: Length,
+        lines: impl Fn(Length) -> Vec<(Option<Verdict>, String)>,
+    ) -> Answer {
+        let shown = lines(length);
+        let is_cut = length == Length::Short && shown != lines(Length::Whole);
+        Answer {
+            title,
+            lines: shown,
+            rest: is_cut.then_some("/?all=1"),
+        }
     }
 }
 
+fn plain(lines: Vec<String>) -> Vec<(Option<Verdict>, String)> {
+    lines.into_iter().map(|line| (None, line)).collect()
+}
+
 impl House {
-    fn without_copy(&self) -> &[Uncopied] {
-        self.uncopied.as_deref().unwrap_or_default()
-    }
-
-    /// The worst verdict. Data without a copy is never healthy.
-    pub fn verdict(&self) -> Verdict {
-        let is_in_doubt = self.subjects_problem.is_some() || !self.without_copy().is_empty();
-        let verdicts = self.subjects.iter().map(|subject| subject.verdict);
-        verdicts
-            .chain(is_in_doubt.then_some(Verdict::Unknown))
-            .max()
-            .unwrap_or(Verdict::Healthy)
-    }
-
-    /// What to say instead of "Nothing is wrong" while no alert is open; `None` if all is healthy.
-    pub fn headline(&self) -> Option<&'static str> {
-        let is_coverage_or_no_fault = |subject: &Subject| {
-            subject.kind == Kind::Coverage || subject.verdict < Verdict::Warning
-        };
-        match self.verdict() {
-            Verdict::Healthy => None,
-            Verdict::Unknown => Some("No fault is seen, but not everything is known"),
-            _ if !self.without_copy().is_empty()
-                && self.subjects.iter().all(is_coverage_or_no_fault) =>
-            {
-                Some("No alert is open, but some data has no copy")
-            }
-            _ => Some("Something is wrong, although no alert is open"),
-        }
-    }
-
     /// How each thing is, which data has no copy, when each pool is full, and what has changed.
-    pub fn answers(&self) -> Vec<Answer> {
-        let mut changes = things(self.added_or_removed.as_deref().unwrap_or_default());
-        changes.extend(week(self.week.as_deref()));
+    pub fn answers(&self, length: Length) -> Vec<Answer> {
+        let mut this_week = Answer::new("This week", length, |length| plain(things(self, length)));
+        let (lines, has_more) = week(self.week.as_deref());
+        this_week.lines.extend(plain(lines));
+        if has_more {
+            this_week.rest.get_or_insert("/history");
+        }
 
         let mut answers = vec![
-            Answer {
-                title: "House",
-                lines: verdicts(&self.subjects),
-            },
-            Answer::plain("No current copy", uncopied(self.without_copy())),
-            Answer::plain("Pools", pools(&self.subjects)),
-            Answer::plain("This week", changes),
+            Answer::new("House", length, |length| verdicts(&self.subjects, length)),
+            Answer::new("No current copy", length, |length| {
+                plain(uncopied(self, length))
+            }),
+            Answer::new("Pools", length, |_| plain(pools(&self.subjects))),
+            this_week,
         ];
         answers.retain(|answer| !answer.lines.is_empty());
         answers
+    }
+}
+
+impl Subject {
+    /// `pool tank on odin: DEGRADED`.
+    pub fn line(&self) -> String {
+        line(
+            self.kind,
+            std::slice::from_ref(&self.name),
+            &place(self),
+            &self.reason,
+            Length::Whole,
+        )
+    }
+}
+
+fn line(kind: Kind, names: &[String], place: &str, reason: &str, length: Length) -> String {
+    let names_text = listed(names, length);
+    match kind {
+        Kind::Coverage => format!("{names_text}{place}: {reason}"),
+        _ => format!("{} {names_text}{place}: {reason}", kind.word(names.len())),
     }
 }
 
@@ -112,7 +140,7 @@ impl Kind {
 }
 
 /// Subjects with the same trouble share a line. The healthy ones are only counted.
-fn verdicts(subjects: &[Subject]) -> Vec<(Option<Verdict>, String)> {
+fn verdicts(subjects: &[Subject], length: Length) -> Vec<(Option<Verdict>, String)> {
     let mut healthy: BTreeMap<Kind, usize> = BTreeMap::new();
     let mut alike: BTreeMap<_, Vec<String>> = BTreeMap::new();
     for subject in subjects {
@@ -121,19 +149,20 @@ fn verdicts(subjects: &[Subject]) -> Vec<(Option<Verdict>, String)> {
             continue;
         }
         let verdict = std::cmp::Reverse(subject.verdict);
-        let key = (verdict, subject.kind, place(subject), &subject.reason);
+        let key = (
+            verdict,
+            subject.kind,
+            natural_order(&place(subject)),
+            &subject.reason,
+        );
         alike.entry(key).or_default().push(subject.name.clone());
     }
 
     let mut lines = Vec::new();
-    for ((verdict, kind, place, reason), names) in alike {
-        let what = match kind {
-            Kind::Coverage => listed(&names),
-            _ => format!("{} {}", kind.word(names.len()), listed(&names)),
-        };
-        lines.push((Some(verdict.0), format!("{what}{place}: {reason}")));
+    for ((verdict, kind, (.., place), reason), names) in alike {
+        lines.push((Some(verdict.0), line(kind, &names, &place, reason, length)));
     }
-    if lines.len() > MAX_TROUBLES {
+    if lines.len() > length.most(MAX_TROUBLES) {
         let more = lines.split_off(MAX_TROUBLES).len();
         lines.push((None, format!("and {more} more")));
     }
@@ -147,8 +176,8 @@ fn verdicts(subjects: &[Subject]) -> Vec<(Option<Verdict>, String)> {
 }
 
 /// The first names, and how many more there are. That of a disk may have a comma.
-fn listed(names: &[String]) -> String {
-    let (first, more) = names.split_at(names.len().min(MAX_LISTED));
+fn listed(names: &[String], length: Length) -> String {
+    let (first, more) = names.split_at(names.len().min(length.most(MAX_LISTED)));
     let has_comma = first.iter().any(|name| name.contains(','));
     let first = first.join(if has_comma { "; " } else { ", " });
     match more.len() {
@@ -163,7 +192,8 @@ fn place(subject: &Subject) -> String {
     host.map(|host| format!(" on {host}")).unwrap_or_default()
 }
 
-fn uncopied(all: &[Uncopied]) -> Vec<String> {
+fn uncopied(house: &House, length: Length) -> Vec<String> {
+    let all = house.uncopied.as_deref().unwrap_or_default();
     let line = |data: &Uncopied| {
         let why = match data.state.as_str() {
             "none" => "no backup has it",
@@ -176,12 +206,22 @@ fn uncopied(all: &[Uncopied]) -> Vec<String> {
         let size = size.unwrap_or_default();
         format!("{} on {}{size}: {why}", data.name, data.host)
     };
-    let mut lines: Vec<String> = all.iter().take(MAX_LISTED).map(line).collect();
+    let (first, more) = all.split_at(all.len().min(length.most(MAX_LISTED)));
+    let mut lines: Vec<String> = first.iter().map(line).collect();
 
-    if all.len() > MAX_LISTED {
-        let total = size(all.iter().filter_map(|data| data.bytes).sum());
-        let more = all.len() - MAX_LISTED;
-        lines.push(format!("and {more} more, at least {total} in all"));
+    if !more.is_empty() {
+        let total = size(more.iter().filter_map(|data| data.bytes).sum());
+        lines.push(format!("and {} more, with at least {total}", more.len()));
+    }
+    for host in &house.uncopied_incomplete {
+        lines.push(if all.iter().any(|data| data.host == *host) {
+            format!("{host} may have more: `gjallarhorn-exporter explain backup` there lists all")
+        } else {
+            format!("Not known of {host}: there is no current list of its data")
+        });
+    }
+    if lines.is_empty() && house.uncopied.is_none() && house.subjects_problem.is_some() {
+        lines.push("Not known".to_owned());
     }
     lines
 }
@@ -213,7 +253,8 @@ fn pools(subjects: &[Subject]) -> Vec<String> {
             return format!("{name}: no data");
         };
         let full = match pool.full_in_days {
-            None => "no steady growth".to_owned(),
+            None if pool.is_growth_known => "no steady growth".to_owned(),
+            None => "growth not known yet".to_owned(),
             Some(0 | 1) => "full within two days".to_owned(),
             Some(YEAR..) => "full in a year or later".to_owned(),
             Some(days) => format!("full in {days} days"),
@@ -224,24 +265,29 @@ fn pools(subjects: &[Subject]) -> Vec<String> {
 }
 
 /// One line for what was removed, and one for what was added.
-fn things(all: &[Thing]) -> Vec<String> {
+fn things(house: &House, length: Length) -> Vec<String> {
+    let Some(all) = &house.added_or_removed else {
+        return vec!["What was added or removed is not known".to_owned()];
+    };
     let name = |thing: &Thing| match thing.kind.as_str() {
         "host" | "website" => format!("{} {}", thing.kind, thing.name),
         _ => format!("{} {} on {}", thing.kind, thing.name, thing.host),
     };
     let line = |(added, word): (bool, &str)| {
         let things = all.iter().filter(|thing| thing.added == added);
-        let names = listed(&Vec::from_iter(things.map(name)));
+        let names = listed(&Vec::from_iter(things.map(name)), length);
         (!names.is_empty()).then(|| format!("{word}: {names}"))
     };
     let lines = [(false, "Removed"), (true, "Added")].map(line);
     lines.into_iter().flatten().collect()
 }
 
-fn week(changes: Option<&[Change]>) -> Vec<String> {
+/// The lines, and whether the history has more.
+fn week(changes: Option<&[Change]>) -> (Vec<String>, bool) {
     let span = |seconds| ago(Duration::from_secs(seconds));
     let Some(changes) = changes else {
-        return vec!["Not known: the journal cannot be read".to_owned()];
+        let line = "What fired is not known: the journal cannot be read or written";
+        return (vec![line.to_owned()], false);
     };
 
     // Those that go on are listed as open.
@@ -254,7 +300,8 @@ fn week(changes: Option<&[Change]>) -> Vec<String> {
     let is_alert = |change: &&Change| change.severity.as_deref() != Some("maintenance");
     let alerts = changes.iter().filter(is_alert);
     let open = alerts.filter(|one| one.lasted_seconds.is_none()).count();
-    if lines.len() > MAX_LISTED {
+    let has_more = lines.len() > MAX_LISTED;
+    if has_more {
         lines.truncate(MAX_LISTED);
         lines.push("and more in the history".to_owned());
     }
@@ -265,7 +312,7 @@ fn week(changes: Option<&[Change]>) -> Vec<String> {
         1 => lines.insert(0, "1 alert fired, and is still open".to_owned()),
         _ => lines.insert(0, format!("{open} alerts fired, and are still open")),
     }
-    lines
+    (lines, has_more)
 }
 
 #[cfg(test)]
@@ -283,8 +330,8 @@ mod tests {
             lasted_seconds: None,
         };
         let both = [open("maintenance"), open("warning")];
-        assert_eq!(week(Some(&both)), ["1 alert fired, and is still open"]);
-        assert_eq!(week(Some(&both[..1])), ["No alert fired or ended"]);
+        assert_eq!(week(Some(&both)).0, ["1 alert fired, and is still open"]);
+        assert_eq!(week(Some(&both[..1])).0, ["No alert fired or ended"]);
     }
 
     fn subject(kind: Kind, name: &str, verdict: Verdict, reason: &str) -> Subject {
@@ -297,6 +344,7 @@ mod tests {
             alerts: Vec::new(),
             used: None,
             full_in_days: None,
+            is_growth_known: true,
         }
     }
 
@@ -310,23 +358,34 @@ mod tests {
     }
 
     fn lines(house: &House, title: &str) -> Vec<String> {
-        let answer = house.answers().into_iter().find(|one| one.title == title);
+        let answer = house
+            .answers(Length::Short)
+            .into_iter()
+            .find(|one| one.title == title);
         let lines = answer.unwrap().lines.into_iter();
         lines.map(|(_, line)| line).collect()
     }
 
     #[test]
-    fn data_without_a_copy_has_a_headline_whatever_the_verdicts_are() {
-        let mut house = House::default();
-        assert_eq!(house.headline(), None);
+    fn a_list_that_is_not_known_says_so() {
+        let mut house = House {
+            subjects_problem: Some("Prometheus cannot be reached.".to_owned()),
+            subjects: vec![Subject {
+                used: Some(0.61),
+                is_growth_known: false,
+                ..subject(Kind::Pool, "tank", Verdict::Healthy, "ONLINE")
+            }],
+            ..House::default()
+        };
+        assert_eq!(lines(&house, "No current copy"), ["Not known"]);
+        assert_eq!(
+            lines(&house, "Pools"),
+            ["tank on odin: 61% used, growth not known yet"]
+        );
 
-        house.uncopied = Some(vec![data(1, "new")]);
-        assert_eq!(house.verdict(), Verdict::Unknown);
-        house.subjects = vec![subject(Kind::Coverage, "odin", Verdict::Warning, "")];
-        assert!(house.headline().unwrap().ends_with("data has no copy"));
-        let pool = subject(Kind::Pool, "tank", Verdict::Warning, "");
-        house.subjects.push(pool);
-        assert!(house.headline().unwrap().starts_with("Something is wrong"));
+        house.uncopied = Some(vec![data(1, "none")]);
+        house.uncopied_incomplete = vec!["thor".to_owned()];
+        assert!(lines(&house, "No current copy")[1].starts_with("Not known of thor"));
     }
 
     #[test]
@@ -363,8 +422,19 @@ mod tests {
             lines(&house, "No current copy")[4..],
             [
                 "tank/4 on odin, 1.0 TiB: no backup has it",
-                "and 3 more, at least 8.0 TiB in all"
+                "and 3 more, with at least 3.0 TiB"
             ]
+        );
+
+        let (short, whole) = (house.answers(Length::Short), house.answers(Length::Whole));
+        assert!(
+            short[..2]
+                .iter()
+                .all(|answer| answer.rest == Some("/?all=1"))
+        );
+        assert_eq!(
+            [&whole[0], &whole[1]].map(|one| (one.lines.len(), one.rest)),
+            [(23, None), (8, None)]
         );
     }
 
@@ -386,7 +456,7 @@ mod tests {
             [
                 "Removed: backup photos on odin",
                 "Added: host odin",
-                "Not known: the journal cannot be read"
+                "What fired is not known: the journal cannot be read or written"
             ]
         );
     }

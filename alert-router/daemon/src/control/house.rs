@@ -14,8 +14,10 @@ pub struct House {
     /// The claims and datasets without a current copy: the largest first, at most 100 of a host.
     /// `null` if none is seen, but that is not known of all data.
     pub uncopied: Option<Vec<Uncopied>>,
-    /// The alerts and maintenances that began or ended in the last seven days: the newest first, at
-    /// most 100. `null` if the journal cannot be read.
+    /// The hosts of which `uncopied` may lack data: their list is not known now, or is longer.
+    pub uncopied_incomplete: Vec<String>,
+    /// The alerts, maintenances and outages of the router that began or ended in the last seven
+    /// days: the newest first, at most 100. `null` if the journal cannot be read or written.
     pub week: Option<Vec<Change>>,
     /// What was added or removed in the last seven days. `null` if Prometheus does not say.
     pub added_or_removed: Option<Vec<Thing>>,
@@ -83,6 +85,9 @@ pub struct Subject {
     pub used: Option<f64>,
     /// For a pool that has grown on each of the last four days. 365 means a year or more.
     pub full_in_days: Option<u16>,
+    /// Whether the growth of a pool on each of those days is known.
+    #[serde(default)]
+    pub is_growth_known: bool,
 }
 
 /// A claim or dataset without a current copy on other disks.
@@ -120,7 +125,7 @@ pub struct Change {
     pub hosts: Vec<String>,
     /// `critical`, `warning`, `info` or `maintenance`. Some releases did not store it.
     pub severity: Option<String>,
-    /// `firing`, `unknown`, `over`, `removed`, `not_seen_repaired` or `no_longer_reported`.
+    /// `firing`, `unknown`, `over`, `removed`, `switched_off`, `not_seen_repaired` or `no_longer_reported`.
     pub standing: String,
     /// How long ago it began.
     pub age_seconds: u64,

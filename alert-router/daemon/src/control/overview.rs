@@ -11,12 +11,21 @@ use crate::time::{ago, rfc3339};
 /// The path.
 pub const PATH: &str = "/v1/status";
 
+/// The title of the verdict `unknown`, if alerts are known to arrive.
+pub const NOT_ALL_KNOWN: &str = "Not everything is known";
+
 /// What the running router knows of the house. Later releases may add fields.
 #[derive(Debug, Serialize, Deserialize, JsonSchema)]
 pub struct Overview {
     /// The worst of the alerts, the subjects and the router itself.
     #[serde(default)]
     pub verdict: Verdict,
+    /// The verdict in a few words, as the wall and the page `/` have it: `All is well`.
+    #[serde(default)]
+    pub title: String,
+    /// The worst thing that has led to the verdict; `null` if that is `healthy`.
+    #[serde(default)]
+    pub reason: Option<String>,
     /// What the alerts say, and whether they are known to arrive.
     pub state: State,
     /// That of the router.
@@ -52,8 +61,12 @@ pub struct Overview {
 impl Overview {
     /// Adds a problem. With one, the state is not healthy.
     pub fn add_problem(&mut self, problem: String) {
+        if self.verdict == Verdict::Healthy {
+            self.verdict = Verdict::Unknown;
+            NOT_ALL_KNOWN.clone_into(&mut self.title);
+            self.reason = Some(problem.clone());
+        }
         self.problems.push(problem);
-        self.verdict = self.verdict.max(Verdict::Unknown);
         if matches!(self.state, State::Healthy) {
             self.state = State::Unknown;
         }

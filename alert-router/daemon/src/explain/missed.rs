@@ -19,11 +19,20 @@ const STEPS_OF_A_DAY: i64 = 24 * 60;
 /// The most alerts whose times are asked for.
 const MAX_ASKED: usize = 20;
 
-/// A time in which an alert fired, exact to a step.
-pub(super) struct Firing {
-    labels: Labels,
-    from_ms: i64,
-    until_ms: i64,
+/// A time in which an alert fired.
+pub(crate) struct Firing {
+    pub(crate) labels: Labels,
+    pub(crate) from_ms: i64,
+    pub(crate) until_ms: i64,
+}
+
+impl Firing {
+    /// `MainsLost, ups rack: from 14:02 to 14:03`.
+    pub(crate) fn line(&self, now: Timestamp) -> String {
+        let times = [self.from_ms, self.until_ms];
+        let [from, until] = times.map(|at_ms| day_and_time(&Timestamp(at_ms), &now));
+        format!("{}: from {from} to {until}", about(&self.labels))
+    }
 }
 
 /// The times of the alerts that the words name, the last first. The error says why they are not
@@ -37,7 +46,7 @@ pub(super) async fn firings(
     let all = query(prometheus, all).await?;
     let named = all.iter().map(|series| &series.metric);
     let named = named.filter(|one| is_for_a_person(one) && words.are_in(shown(one).values()));
-    let each = named.map(|labels| format!("max_over_time(ALERTS{{{}}}[1m])", matchers(labels)));
+    let each = named.map(|labels| first_sights(&matchers(labels), STEP));
     let each = Vec::from_iter(each.take(MAX_ASKED));
     if each.is_empty() {
         return Ok(Vec::new());
@@ -45,7 +54,7 @@ pub(super) async fn firings(
 
     let start = now.secs() - STEP * STEPS_OF_A_DAY;
     let found = range(prometheus, &each.join(" or "), start, STEP, STEPS_OF_A_DAY).await?;
-    let mut firings = Vec::from_iter(found.iter().flat_map(times));
+    let mut firings = Vec::from_iter(found.iter().flat_map(|series| times(series, STEP)));
     firings.sort_by_key(|firing| std::cmp::Reverse(firing.until_ms));
     Ok(firings)
 }
@@ -57,18 +66,25 @@ fn matchers(labels: &Labels) -> String {
     Vec::from_iter(plain.map(|(name, value)| format!("{name}={}", json!(value)))).join(",")
 }
 
-fn times(series: &Range) -> Vec<Firing> {
+/// The query whose value is the time at which an alert was first seen within the last `step`.
+pub(crate) fn first_sights(matchers: &str, step: i64) -> String {
+    let look = (step / 4).min(30);
+    format!("min_over_time(timestamp(ALERTS{{{matchers}}})[{step}s:{look}s])")
+}
+
+/// The times of an alert in the answer to [`first_sights`].
+pub(crate) fn times(series: &Range, step: i64) -> Vec<Firing> {
     let mut firings: Vec<Firing> = Vec::new();
-    for at_ms in series.values.iter().map(|(at, _)| seconds_in_ms(*at)) {
+    for (at, first) in &series.values {
+        let seen_ms = seconds_in_ms(first.parse().unwrap_or(*at));
         match firings.last_mut() {
-            // A step may fall between two evaluations.
-            Some(last) if at_ms.saturating_sub(last.until_ms) <= 2 * STEP_MS => {
-                last.until_ms = at_ms;
+            Some(last) if seen_ms.saturating_sub(last.until_ms) <= 3000 * step.max(STEP) => {
+                last.until_ms = seen_ms;
             }
             _ => firings.push(Firing {
                 labels: shown(&series.metric),
-                from_ms: at_ms.saturating_sub(STEP_MS),
-                until_ms: at_ms,
+                from_ms: seen_ms,
+                until_ms: seen_ms,
             }),
         }
     }
@@ -86,11 +102,15 @@ pub(super) fn lines(
     let mut lines = Vec::new();
     for one in firings {
         let about = about(&one.labels);
-        let goes_on = one.until_ms >= now.0 - 2 * STEP_MS && firing.contains(&about);
-        if !goes_on && !ledger.may_have_received(&one.labels, one.from_ms, one.until_ms)? {
-            let times = [one.from_ms, one.until_ms];
-            let [from, until] = times.map(|at_ms| day_and_time(&Timestamp(at_ms), &now));
-            lines.push(format!("{about}: from {from} to {until}"));
+        let goes_on = one.until_ms >= now.0 - 3 * STEP_MS && firing.contains(&about);
+        if !goes_on
+            && !ledger.may_have_received(
+                &one.labels,
+                one.from_ms - STEP_MS,
+                one.until_ms + STEP_MS,
+            )?
+        {
+            lines.push(one.line(now));
         }
     }
     Ok(lines)

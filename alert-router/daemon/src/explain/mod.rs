@@ -4,7 +4,7 @@
 //! that has not reached the router, `pending` asks Prometheus and `unsent` Alertmanager. `missed`
 //! finds those that have ended since.
 
-mod missed;
+pub(crate) mod missed;
 mod pending;
 mod story;
 mod unsent;
@@ -24,6 +24,7 @@ use crate::control::present::{Live, MAX_TOLD, Present};
 use crate::ledger::episodes::{Episode, Episodes, time};
 use crate::ledger::{self, LedgerError};
 use crate::secrets::Credentials;
+pub(crate) use pending::is_for_a_person;
 pub use pending::pending_ms;
 pub use story::{Record, Story};
 pub use words::Words;
@@ -342,7 +343,7 @@ fn about(labels: &Labels) -> String {
 
 /// Labels must not control the terminal.
 fn harmless(line: &str) -> String {
-    line.replace(char::is_control, " ")
+    line.replace(gjallarhorn_text::controls_display, " ")
 }
 
 fn harmless_lines(text: &str) -> String {

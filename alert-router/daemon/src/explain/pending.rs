@@ -130,7 +130,7 @@ pub(super) fn shown(series: &Labels) -> Labels {
     labels
 }
 
-pub(super) fn is_for_a_person(series: &Labels) -> bool {
+pub(crate) fn is_for_a_person(series: &Labels) -> bool {
     let name = series.get("alertname").map_or("", String::as_str);
     name != "Watchdog" && !AlertKind::ForNobody.includes(name)
 }

@@ -84,8 +84,8 @@ impl Story<'_> {
             let text = format!("the fault began, and was pending for {}", span(pending_ms));
             steps.push(Step::new(started_ms.saturating_sub(pending_ms), text));
         }
-        let is_maintenance = episode.is_some_and(|episode| episode.is_maintenance);
-        let start = if is_maintenance { "began" } else { "fired" };
+        let is_alert = episode.is_none_or(|one| !one.is_maintenance && !one.is_absence());
+        let start = if is_alert { "fired" } else { "began" };
         steps.push(Step::new(started_ms, start));
 
         let first_entry = self.live.and_then(|live| live.timeline.first());
@@ -105,6 +105,7 @@ impl Story<'_> {
         if let Some(episode) = episode.filter(|_| self.live.is_none()) {
             let end = match episode.standing {
                 Standing::Removed => "removed",
+                Standing::SwitchedOff => "switched off",
                 Standing::Unproven => "not seen repaired",
                 Standing::NoLongerReported => "no longer reported",
                 _ => "ended",

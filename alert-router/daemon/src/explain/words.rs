@@ -17,7 +17,8 @@ impl Words {
     }
 
     /// Whether each is in one of the texts, and not as a part of a longer name: `odin` is in
-    /// `odin.lan:9100`, but `pi-1` is not in `pi-10`. No words name nothing.
+    /// `odin.lan:9100` and `nvidia` in `nvidia-persistenced`, but `pi-1` is not in `pi-10`. No words
+    /// name nothing.
     pub(crate) fn are_in<'a>(&self, texts: impl IntoIterator<Item = &'a String>) -> bool {
         let mut all = String::new();
         for text in texts {
@@ -39,6 +40,11 @@ fn has_word(text: &str, word: &str) -> bool {
     text.match_indices(word).any(|(start, _)| {
         let (before, rest) = text.split_at(start);
         let (_, after) = rest.split_at(word.len());
+        // A number after a hyphen tells hosts apart, and a word after it does not.
+        let after = match after.strip_prefix('-') {
+            Some(next) if next.starts_with(char::is_alphabetic) => "",
+            _ => after,
+        };
         !before.ends_with(is_of_name) && !after.starts_with(is_of_name)
     })
 }
@@ -49,11 +55,16 @@ mod tests {
 
     #[test]
     fn a_word_is_a_whole_name_or_the_part_before_its_domain() {
-        let texts = ["pi-10: pool Tänk/photos", "https://wiki.example.org/"].map(str::to_owned);
+        let texts = [
+            "pi-10: pool Tänk/photos",
+            "https://wiki.example.org/ nvidia-smi",
+        ]
+        .map(str::to_owned);
         for (words, is_found) in [
             ("🔴 pi-10: TÄNK", true),
             ("wiki.example.org photos", true),
             ("wiki", true),
+            ("nvidia", true),
             ("pi-1", false),
             ("pi", false),
             ("änk", false),

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use gjallarhorn_engine::{EpisodeFacts, EpisodeNews, GroupId, Severity, Standing};
+use gjallarhorn_engine::{Absence, EpisodeFacts, EpisodeNews, GroupId, Severity, Standing};
 use rusqlite::types::Type;
 use rusqlite::{Connection, OptionalExtension as _, Row, named_params, params};
 use serde::Serialize;
@@ -46,7 +46,7 @@ pub struct Episode {
     pub number: u64,
     /// The number of the event that began it.
     pub seq: i64,
-    /// What is or was wrong, for people.
+    /// What was wrong when it first rang, or else when it began.
     pub text: String,
     /// The names of its alerts.
     pub alerts: BTreeSet<String>,
@@ -106,6 +106,12 @@ impl Episode {
         })
     }
 
+    /// Whether it is no alert, but a time in which the router did not run.
+    #[must_use]
+    pub fn is_absence(&self) -> bool {
+        self.group == Absence::GROUP
+    }
+
     /// Whether these facts are about it. A migrated row has no key until the engine names one.
     fn is_meant_by(&self, facts: &EpisodeFacts) -> bool {
         let is_open_without_key = self.key == 0 && self.ended_ms.is_none();
@@ -122,12 +128,17 @@ pub(crate) fn write(
 ) -> rusqlite::Result<()> {
     match news {
         EpisodeNews::Facts(facts) => write_facts(to, seq, at_ms, facts),
-        EpisodeNews::Rang { group, number } => {
+        EpisodeNews::Rang {
+            group,
+            number,
+            text,
+        } => {
             let sql =
-                "UPDATE episode SET first_rang_ms = COALESCE(first_rang_ms, ?1), last_rang_ms = ?1
+                "UPDATE episode SET first_rang_ms = COALESCE(first_rang_ms, ?1), last_rang_ms = ?1,
+                    text = CASE WHEN first_rang_ms IS NULL THEN COALESCE(?5, text) ELSE text END
                 WHERE id = (SELECT id FROM episode WHERE grp = ?2 AND seq <= ?3 AND number = ?4
                             ORDER BY seq DESC, id DESC LIMIT 1)";
-            let values = params![at_ms, group.0, seq, number.cast_signed()];
+            let values = params![at_ms, group.0, seq, number.cast_signed(), text];
             to.prepare_cached(sql)?.execute(values).map(drop)
         }
         EpisodeNews::LateCopy { group, key } => {
@@ -173,10 +184,14 @@ fn write_facts(
         _ => begin(seq, at_ms, facts),
     };
 
+    // A later text may have the value of the recovery, or lack the first subject. A row that a
+    // migration has made has no key, and only a guess of its text.
+    if episode.id == 0 || episode.key == 0 || episode.is_maintenance {
+        episode.text.clone_from(&facts.text);
+    }
     episode.key = facts.key;
     episode.number = facts.number;
     episode.last_seq = seq;
-    episode.text.clone_from(&facts.text);
     episode.severity = episode.severity.max(facts.severity);
     episode.started_ms = facts.started_at.0;
     episode.ended_ms = facts.ended_at.map(|at| at.0);

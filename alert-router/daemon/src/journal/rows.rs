@@ -282,7 +282,7 @@ pub(crate) fn words_for(kind: Kind) -> &'static str {
         Kind::Escalated => "new message: it became worse",
         Kind::Joined => "new message: an alert joined",
         Kind::Reminder => "reminder",
-        Kind::Edit => "edit",
+        Kind::Edit | Kind::EndEdit => "edit",
         Kind::Repost => "the card again",
         Kind::Resolved => "new message: it is over",
         Kind::ResolvedLate => "new message: told late",

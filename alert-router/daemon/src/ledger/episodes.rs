@@ -336,6 +336,7 @@ impl Episode {
             }
             Standing::Over => lasted,
             Standing::Removed => format!("removed after {lasted}"),
+            Standing::SwitchedOff => format!("switched off after {lasted}"),
             Standing::Unproven => format!("not seen repaired after {lasted}"),
             Standing::NoLongerReported => format!("no longer reported after {lasted}"),
         }

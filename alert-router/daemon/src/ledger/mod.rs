@@ -259,6 +259,12 @@ fn attempt(row: &Row<'_>) -> rusqlite::Result<Line> {
                 .map(|id| format!(", message {id}"));
             let detail = detail.map(|detail| format!(" ({detail})"));
             let took = span(ended.saturating_sub(at_ms));
+            // The time is that of the attempt, and not the wait for the next one.
+            let outcome = if outcome == "retry" {
+                "failed"
+            } else {
+                &outcome
+            };
             format!(
                 "{outcome} after {took}{}{}",
                 detail.unwrap_or_default(),

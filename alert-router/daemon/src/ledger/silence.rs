@@ -66,7 +66,12 @@ impl Episodes {
         });
         let told_ms = rang_ms.or(told.map(|attempt| attempt.at_ms));
 
-        let longest = self.longest_obstacle(episode, told_ms)?;
+        // The page has taken the message, so no hold has kept it back.
+        let is_only_shown = told_ms.is_none() && self.only_shown(episode)?.is_some();
+        let mut longest = None;
+        if !is_only_shown {
+            longest = self.longest_obstacle(episode, told_ms)?;
+        }
         let has_failed = longest.as_ref().is_some_and(Obstacle::is_failure);
         let mut reasons = Vec::from_iter(longest.map(|obstacle| obstacle.text));
 
@@ -78,7 +83,7 @@ impl Episodes {
                 reasons.extend(self.outage(&told.target, told.seq, since_ms)?);
             }
         }
-        if told_ms.is_none() && reasons.is_empty() && self.only_shown(episode)?.is_some() {
+        if is_only_shown {
             reasons.push(ONLY_SHOWN.to_owned());
         }
 
@@ -103,6 +108,14 @@ impl Episodes {
         told_ms: Option<i64>,
     ) -> Result<Option<Obstacle>, LedgerError> {
         let mut all = self.obstacles(episode, told_ms.unwrap_or(i64::MAX))?;
+        // A hold that is over does not explain why there has been no message since.
+        let released = all.iter().rposition(|one| one.kind == "Released");
+        if let Some(released) = released.filter(|_| told_ms.is_none()) {
+            let later = all.split_off(released);
+            all.retain(Obstacle::is_failure);
+            all.extend(later);
+        }
+        all.retain(|one| one.kind != "Released");
         all.dedup_by(|next, one| next.text == one.text);
 
         let end_ms = told_ms.or(episode.ended_ms).unwrap_or(i64::MAX);
@@ -138,7 +151,7 @@ impl Episodes {
              FROM (SELECT * FROM decision WHERE grp = ?1 AND seq >= ?2 AND seq < ?3
                    ORDER BY seq, n LIMIT {MAX_FIRST})
              WHERE at_ms <= ?4 AND what = 'MaintenanceShortened' OR at_ms < ?4 AND what IN
-                   ('Held', 'Inhibited', 'Unrouted', 'Postponed', 'Repeats', 'DeadLetter')"
+                   ('Held', 'Released', 'Inhibited', 'Unrouted', 'Postponed', 'Repeats', 'DeadLetter')"
         );
         let next = self.next_seq(episode)?.unwrap_or(i64::MAX);
         let mut statement = self.connection.prepare_cached(&sql)?;
@@ -189,5 +202,5 @@ impl Obstacle {
 }
 
 fn may_ring(episode: &Episode) -> bool {
-    !episode.is_maintenance && episode.severity != Some(Severity::Info)
+    !episode.is_maintenance && !episode.is_absence() && episode.severity != Some(Severity::Info)
 }

@@ -81,7 +81,7 @@ fn receipts_are_found_by_fingerprint_name_and_delivery() {
         for words in [
             "received ZfsPoolDegraded (f00d) from am, firing",
             "opened, because an alert fires",
-            "phone: new message: retry after 2 s (Discord 503)",
+            "phone: new message: failed after 2 s (Discord 503)",
         ] {
             assert!(text.contains(words), "{words} in\n{text}");
         }
@@ -94,7 +94,7 @@ fn troubles_show_what_was_not_delivered() {
     assert!(
         troubles(ledger(&story()).path())
             .expect("reads")
-            .contains("retry after 2 s (Discord 503)")
+            .contains("failed after 2 s (Discord 503)")
     );
     assert!(
         troubles(ledger(&[]).path())

@@ -138,7 +138,7 @@ impl Attempt {
 }
 
 /// The time of `at_ms`, with its day if that is not the day of `known_ms`.
-pub(super) fn later_time(known_ms: i64, at_ms: i64) -> String {
+pub fn later_time(known_ms: i64, at_ms: i64) -> String {
     let is_same_day = formatted(known_ms, "%F") == formatted(at_ms, "%F");
     formatted(at_ms, if is_same_day { "%H:%M" } else { "%-d %b %H:%M" })
 }
@@ -301,6 +301,29 @@ impl Episodes {
         Ok(steps.into_iter().map(|(step, _)| step).collect())
     }
 
+    /// The subjects that have joined an episode, the oldest first. Of a time in which the router
+    /// did not run: what Prometheus saw meanwhile, with the time at which the router started.
+    pub fn additions(&self, episode: &Episode) -> Result<Vec<Step>, LedgerError> {
+        let sql = format!(
+            "SELECT at_ms, reason FROM (SELECT * FROM decision WHERE grp = ?1 AND seq >= ?2
+                                        AND seq < ?3 ORDER BY seq, n LIMIT {MAX_FIRST})
+             WHERE what IN ('Joined', 'Meanwhile')"
+        );
+        let until = self.next_seq(episode)?.unwrap_or(i64::MAX);
+        let mut statement = self.connection.prepare_cached(&sql)?;
+        let mut rows = statement.query((&episode.group, episode.seq, until))?;
+
+        let mut steps = Vec::new();
+        while let Some(row) = rows.next()? {
+            let (at_ms, text): (i64, String) = (row.get(0)?, row.get(1)?);
+            steps.push(match episode.ended_ms.filter(|_| episode.is_absence()) {
+                Some(start_ms) => Step::new(start_ms, text),
+                None => Step::new(at_ms, format!("also {text}")),
+            });
+        }
+        Ok(steps)
+    }
+
     /// The alerts that have joined an episode, and those that ended before it. The Watchdog alert
     /// may report an end, but is none of them.
     pub(crate) fn changes(&self, episode: &Episode) -> Result<Vec<Step>, LedgerError> {
@@ -316,6 +339,10 @@ impl Episodes {
         let mut statement = self.connection.prepare(&sql)?;
         let mut rows = statement.query((&episode.group, episode.seq, until))?;
 
+        // Earlier releases have stored no text of an alert that joined.
+        let additions = self.additions(episode)?;
+        let has_text = |at_ms| additions.iter().any(|step| step.at_ms == at_ms);
+
         let (mut steps, mut firing) = (Vec::new(), BTreeSet::<String>::new());
         while steps.len() < MAX_LINES
             && let Some(row) = rows.next()?
@@ -323,7 +350,12 @@ impl Episodes {
             let (seq, at_ms, name): (i64, i64, String) = (row.get(0)?, row.get(1)?, row.get(3)?);
             let (fingerprint, is_firing): (String, bool) = (row.get(2)?, row.get(4)?);
             let what = match is_firing {
-                true if firing.insert(fingerprint.clone()) && seq != episode.seq => "fired too",
+                true if firing.insert(fingerprint.clone())
+                    && seq != episode.seq
+                    && !has_text(at_ms) =>
+                {
+                    "fired too"
+                }
                 false if firing.remove(&fingerprint) && !firing.is_empty() => "ended",
                 _ => continue,
             };
@@ -340,12 +372,14 @@ impl Episodes {
             steps.push(Step::new(at_ms, text));
         }
         steps.dedup();
+        steps.extend(additions);
         Ok(steps)
     }
 
     /// An episode with its timeline, for a terminal.
     pub fn text(&self, episode: &Episode) -> Result<String, LedgerError> {
-        let mut timeline = self.steps(episode)?;
+        let mut timeline = self.additions(episode)?;
+        timeline.extend(self.steps(episode)?);
         timeline.extend(self.messages(episode)?);
 
         let start = time(episode.started_ms);

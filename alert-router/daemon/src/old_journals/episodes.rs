@@ -308,6 +308,7 @@ impl Migration<'_> {
             return Ok(());
         };
         let rang = EpisodeNews::Rang {
+            text: None,
             group: decision.group.clone(),
             number: episode.number,
         };

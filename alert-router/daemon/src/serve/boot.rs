@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use anyhow::{Context, Result};
 use gjallarhorn_engine::event::Event;
-use gjallarhorn_engine::{ActionLinks, Policy};
+use gjallarhorn_engine::{ActionLinks, Policy, Timestamp};
 use tracing::{info, warn};
 
 use crate::access::key::{self, Key};
@@ -18,7 +18,7 @@ use crate::journal::rows::start_row;
 use crate::journal::writer::Note;
 use crate::journal::{Entry, JournalError, StoredState, Writer};
 use crate::metrics::Metrics;
-use crate::shared::Shared;
+use crate::shared::{LastRun, Shared};
 use crate::time;
 
 /// How long the start waits until the journal is read.
@@ -75,6 +75,11 @@ pub(crate) async fn restore(writer: &mut Writer, policy: Policy) -> Result<Resto
     let metrics = Metrics::new().context("make the metrics")?;
     rows.extend(opened.is_ok().then(|| start_row(seq, clock.now())));
     let shared = Shared::new(engine, clock, metrics);
+    *shared.last_run() = (stored.newest_ms > 0).then(|| LastRun {
+        until: Timestamp(stored.newest_ms),
+        was_stopped: stored.events.is_empty(),
+        followed_at: tokio::time::Instant::now(),
+    });
     Ok(Restored {
         shared,
         seq,

@@ -28,7 +28,7 @@ use crate::shared::Shared;
 use crate::targets::discord;
 use crate::targets::discord::transport::Webhook;
 use crate::watch::compare::{self, Comparison};
-use crate::watch::{chain, heartbeat, own_disk, reactions, scrapes, secrets, time_zone};
+use crate::watch::{absence, chain, heartbeat, own_disk, reactions, scrapes, secrets, time_zone};
 use crate::worker::{Draw, Workers};
 use crate::{api, metrics, partner};
 
@@ -194,6 +194,11 @@ async fn watch(
     let state_dir = config.state_dir.clone();
     tasks.spawn(own_disk::watch(state_dir, shared.clone(), events.clone()));
     tasks.spawn(time_zone::watch(shared.clone(), events.clone()));
+    tasks.spawn(absence::record(
+        prometheus.clone(),
+        shared.clone(),
+        events.clone(),
+    ));
     endpoint::refusals::start(endpoint.clone(), &mut tasks);
 
     if let Some(alertmanagers) = alertmanagers.clone() {

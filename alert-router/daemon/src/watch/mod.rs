@@ -9,10 +9,12 @@
 //! | `own_disk` | Is the disk of the journal full, or read-only? |
 //! | `secrets` | Has a file with a secret changed? |
 //! | `time_zone` | Has the machine another time zone? |
+//! | `absence` | How long did the router not run before this start, and what fired meanwhile? |
 //! | `heartbeat` | May an outside service be told that all is well? |
 //!
 //! `serve/parts.rs` starts them.
 
+pub(crate) mod absence;
 pub(crate) mod chain;
 pub(crate) mod compare;
 pub mod heartbeat;

@@ -3,13 +3,19 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::Context;
+use crate::decision::DecisionKind;
 use crate::describe;
 use crate::ending::Ending;
-use crate::episode::{EpisodeFacts, EpisodeNews, Standing};
+use crate::episode::{Absence, EpisodeFacts, EpisodeNews, Standing};
 use crate::labels::affected_object::node;
-use crate::names::GroupId;
+use crate::labels::identity::thing_id;
+use crate::names::{AlertKey, GroupId, hash_number};
+use crate::policy::Severity;
 use crate::state::{Group, TrackedAlert, nodes};
 use crate::time::Timestamp;
+
+/// The most alerts of one webhook that each get a line in the history.
+const MAX_JOINED: usize = 5;
 
 impl Group {
     /// Adds the facts of its episode to the last decision, if they may have changed.
@@ -21,6 +27,7 @@ impl Group {
         {
             return;
         }
+        let joined = self.record_joined(context, id);
         let Some(news) = context.log.episode_news() else {
             return;
         };
@@ -45,7 +52,63 @@ impl Group {
         let start = self.start_of_alerts(context.at);
         self.episode.period.latest.started_at = Some(start);
         self.episode.period.latest.ended_at = end.map(|end| end.max(start));
-        news.push(EpisodeNews::Facts(Box::new(self.facts(id))));
+        let mut facts = self.facts(id);
+        // A search for their words must find the episode, whose text stays that of its ring.
+        facts.subjects.extend(joined);
+        news.push(EpisodeNews::Facts(Box::new(facts)));
+    }
+
+    /// Adds a decision for each alert that has brought another subject or a higher severity since
+    /// the last facts, and returns their texts.
+    fn record_joined(&self, context: &mut Context<'_>, id: &GroupId) -> Vec<String> {
+        let recorded = self.episode.period.recorded_revision;
+        let is_new = |alert: &&TrackedAlert| alert.firing && alert.fired_revision > recorded;
+        if recorded == 0 || !self.alerts.iter().any(|alert| is_new(&alert)) {
+            return Vec::new();
+        }
+
+        let thing = |alert: &TrackedAlert| (thing_id(&alert.labels), alert.severity);
+        let (mut new, known): (Vec<_>, Vec<_>) = self.alerts_of_episode().partition(is_new);
+        let known_severity = known.iter().map(|alert| alert.severity).max();
+        let replicas = BTreeSet::from_iter(known.iter().copied().filter_map(describe::replica_id));
+        let known = BTreeSet::from_iter(known.into_iter().map(thing));
+        new.retain(|alert| {
+            let (id, severity) = thing(alert);
+            let mut as_severe = known.range((id, severity)..=(id, Severity::Critical));
+            let is_replica = describe::replica_id(alert).is_some_and(|id| replicas.contains(&id));
+            let is_known = as_severe.next().is_some() || is_replica || alert.announced_before;
+            alert.has_new_subject || !is_known
+        });
+
+        // Many at once share one line.
+        let size = if new.len() > MAX_JOINED { new.len() } else { 1 };
+        let mut texts = Vec::new();
+        for alerts in new.chunks(size) {
+            let mut text = describe::subject_of(alerts.to_vec());
+            let severity = alerts.iter().map(|alert| alert.severity).max();
+            if let Some(severity) =
+                severity.filter(|_| known_severity.is_some_and(|known| severity > Some(known)))
+            {
+                text = format!("{text} ({})", severity.as_str());
+            }
+            context.log.record(DecisionKind::Joined, &text).group(id);
+            texts.push(text);
+        }
+        texts
+    }
+
+    /// The news that a message about episode `number` has rung, without the alerts it `left_out`.
+    pub(super) fn ring(&self, id: &GroupId, number: u64, left_out: &[AlertKey]) -> EpisodeNews {
+        let left_out = BTreeSet::from_iter(left_out);
+        let mut alerts = describe::relevant_alerts(self);
+        // The text of an alert that has ended meanwhile has the value of its end.
+        alerts.retain(|alert| alert.firing && !left_out.contains(&alert.key));
+        let is_known = number == self.episode.number && !alerts.is_empty();
+        EpisodeNews::Rang {
+            group: id.clone(),
+            number,
+            text: is_known.then(|| describe::subject_of(alerts)),
+        }
     }
 
     fn alerts_of_episode(&self) -> impl Iterator<Item = &TrackedAlert> {
@@ -138,7 +201,7 @@ impl Group {
     }
 
     /// The host, if this is the notice of a maintenance.
-    fn maintained_host<'a>(&self, alert: &'a TrackedAlert) -> Option<&'a str> {
+    pub(crate) fn maintained_host<'a>(&self, alert: &'a TrackedAlert) -> Option<&'a str> {
         let about = alert.labels.get("about").filter(|_| self.is_notice())?;
         about.strip_prefix("maintenance/")
     }
@@ -154,9 +217,44 @@ impl Group {
             _ if self.episode.stale => Standing::NoLongerReported,
             Ending::Recovered => Standing::Over,
             Ending::Removed => Standing::Removed,
+            Ending::SwitchedOff => Standing::SwitchedOff,
             Ending::Unproven => Standing::Unproven,
             Ending::NoLongerReported => Standing::NoLongerReported,
         }
+    }
+}
+
+/// Gives the ledger an episode for a time in which the router did not run.
+pub(super) fn record_absence(context: &mut Context<'_>, absence: &Absence) {
+    let group = GroupId(Absence::GROUP.to_owned());
+    let text = if absence.was_stopped {
+        "alert router: did not run"
+    } else {
+        "alert router: did not run after a crash or a power cut, counted from its last record"
+    };
+    let facts = EpisodeFacts {
+        group: group.clone(),
+        number: absence.from.secs().unsigned_abs(),
+        key: hash_number([absence.from.0.to_string().as_str()]) as u32 | 1,
+        text: text.to_owned(),
+        alerts: BTreeSet::new(),
+        subjects: first(absence.meanwhile.iter().map(String::as_str)),
+        hosts: BTreeMap::new(),
+        severity: absence.severity,
+        is_maintenance: false,
+        started_at: absence.from,
+        standing: Standing::Over,
+        ended_at: Some(absence.until),
+        unknown_since: None,
+    };
+
+    let decision = context.log.record(DecisionKind::Closed, text).group(&group);
+    decision.episode_news(Some(EpisodeNews::Facts(Box::new(facts))));
+    for line in &absence.meanwhile {
+        context
+            .log
+            .record(DecisionKind::Meanwhile, line)
+            .group(&group);
     }
 }
 

@@ -44,6 +44,12 @@ impl State {
             if !now.is_empty() {
                 now.sort_unstable();
                 self.recorded.holds.insert(id, now);
+            } else if !before.is_empty() && group.episode.open && !group.is_inhibited() {
+                let reason = "nothing holds it any more";
+                context
+                    .log
+                    .record(DecisionKind::Released, reason)
+                    .group(&id);
             }
         }
     }

@@ -407,7 +407,7 @@ impl TrackedAlert {
                 let may_precede_node =
                     verdict.may_follow_cluster && self.severity < Severity::Critical;
                 let before_node =
-                    may_precede_node.then_some((Wait::BeforeNode, self.key.starts_at.min(at)));
+                    may_precede_node.then_some((Wait::BeforeNode, self.fired_at().min(at)));
                 let others = before_node.into_iter().chain(waits.of(self));
                 self.longest_wait((Wait::Arrived, at), others, at)
             }

@@ -10,7 +10,7 @@
 //! alerts about the router's own absence, and `hosts_away` the end of a message about several
 //! hosts. `resolution` decides whether an alert has ended, and how that is known. `routes` finds
 //! the targets, and `held` records what holds an alert afterwards. `configuration` follows a start
-//! or a reload.
+//! or a reload. `short_messages` gives each ring beside a main message its end.
 //!
 //! What a person does is in `acknowledge`, `reaction` and `maintenance`.
 
@@ -34,6 +34,7 @@ mod reminder;
 mod resolution;
 mod returns;
 mod routes;
+mod short_messages;
 mod successor;
 mod table;
 mod waits;
@@ -143,6 +144,7 @@ pub(crate) fn apply(
         }
         Event::TargetGone { target, reason } => state.stop_target(context, target, reason),
         Event::FaultSeen { part, fault } => state.report_fault(context, *part, fault.as_ref()),
+        Event::WasAway { absence } => episode::record_absence(context, absence),
         Event::Clock => state.tick(context),
     }
     state.record_holds(context);

@@ -78,6 +78,14 @@ impl State {
             return;
         };
         let notification = &notification;
+        if notification.kind == Kind::EndEdit {
+            self.settle_end_edit(notification, outcome);
+            // No attempt would follow that could start a stopped target again.
+            if matches!(outcome, Outcome::Gone { .. }) {
+                return;
+            }
+        }
+
         match outcome {
             Outcome::Delivered { remote_id, link } => {
                 let message = remote_id.as_ref().map(|id| MainMessage {
@@ -182,11 +190,17 @@ impl State {
                 notification.attempt,
                 notification.kind.description()
             );
+            let mut ring = None;
+            if is_heard && !notification.quiet {
+                let group = self.groups.get(&notified.group);
+                ring = group
+                    .map(|group| group.ring(&notified.group, notified.episode, &notified.left_out));
+            }
             let decision = context.log.record(DecisionKind::Delivered, reason);
             decision
                 .group(&notified.group)
                 .target(target)
-                .rang(notified.episode, is_heard && !notification.quiet)
+                .episode_news(ring)
                 .alerts(notified.alerts.clone());
         }
         let id = notification
@@ -197,6 +211,9 @@ impl State {
         self.update_groups(context.policy, notification, |group, notified| {
             if takes_reactions && let Some(id) = id {
                 group.watch(notification, notified, id);
+            }
+            if let Some(id) = id {
+                group.remember_short_message(notification, notified, id);
             }
             group.record_delivery(context.at, notification, notified, message.clone());
             if notification.announces() && group.episode.open {
@@ -525,7 +542,7 @@ impl Notification {
     const fn is_edit(&self) -> bool {
         matches!(
             self.kind,
-            Kind::Edit | Kind::Repost | Kind::Data | Kind::Digest(Digest::Changes)
+            Kind::Edit | Kind::EndEdit | Kind::Repost | Kind::Data | Kind::Digest(Digest::Changes)
         )
     }
 

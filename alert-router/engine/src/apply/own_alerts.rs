@@ -164,7 +164,19 @@ impl State {
         own_alert: &OwnAlert<'_>,
         status: Status,
     ) {
+        self.receive_own_alert_since(context, own_alert, status, context.at);
+    }
+
+    /// The same for a fault that began at `began_at`, unless its alert fires already.
+    pub(super) fn receive_own_alert_since(
+        &mut self,
+        context: &mut Context<'_>,
+        own_alert: &OwnAlert<'_>,
+        status: Status,
+        began_at: Timestamp,
+    ) {
         let mut alert = own_alert.alert(status, context);
+        alert.starts_at = began_at;
         match self
             .own_group(&own_alert.about)
             .and_then(|(_, group)| group.firing().next())

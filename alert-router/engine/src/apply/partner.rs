@@ -210,16 +210,14 @@ impl Group {
             .delivery_state(target)
             .map_or(0, |delivery| delivery.sent_revision);
         let alerts = self.unsent_alerts(sent_revision);
+        let has_rung = matches!(what, What::Announcement { .. });
         let reason = format!("the partner has sent it: {}", what.description());
         context
             .log
             .record(DecisionKind::Delivered, reason)
             .group(&at.id)
             .target(target)
-            .rang(
-                self.episode.number,
-                matches!(what, What::Announcement { .. }),
-            )
+            .episode_news(has_rung.then(|| self.ring(&at.id, self.episode.number, left_out)))
             .alerts(alerts);
         let can_edit = context
             .policy

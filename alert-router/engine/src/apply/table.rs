@@ -39,6 +39,7 @@ impl State {
     /// Puts a group back. Of a finished group only the history of its alerts is kept.
     pub(crate) fn put_back(&mut self, policy: &Policy, id: GroupId, mut group: Group) {
         group.record_muted_ends();
+        self.queue_end_edits(&mut group);
         let unsent = self.unsent_targets(&id, &group, policy);
         let finished = self.index.add(&id, &group, &unsent);
         if finished && !group.episode.stale {

@@ -10,6 +10,7 @@ use super::{Context, ReceivedWebhook};
 use crate::decision::DecisionKind;
 use crate::names::{AlertKey, GroupId, hash};
 use crate::policy::Policy;
+use crate::state::history::firing_id;
 use crate::state::tracked_alert::alert_key;
 use crate::state::{Group, OWN_SENDER, State};
 use crate::traits::AlertKind;
@@ -299,8 +300,8 @@ impl State {
         known
     }
 
-    /// The known group that a webhook is about: the one with its group key, or an open one with the
-    /// same labels and a common alert.
+    /// The known group that a webhook is about: the one with its group key, or one with the same
+    /// labels and a common alert.
     fn known_group(&self, sender: &str, webhook: &Webhook, alerts: &[&Alert]) -> Option<GroupId> {
         let id = group_id(sender, webhook);
         let by_key = self.group_or_alias(&id);
@@ -319,13 +320,28 @@ impl State {
         let same_labels = self
             .index
             .with_labels(sender, &webhook.receiver, &webhook.group_labels);
+        let same_labels = Vec::from_iter(same_labels.take(MAX_COMPARED));
         let is_same = |id: &&GroupId| {
             self.groups
                 .get(id)
                 .is_some_and(|group| group.episode.open && has_common_alert(group))
         };
-        let open = same_labels.take(MAX_COMPARED).find(is_same);
-        open.or(by_key.map(|(id, _)| id)).cloned()
+        if let Some(open) = same_labels.iter().copied().find(is_same) {
+            return Some(open.clone());
+        }
+
+        // A firing that was closed may return by the API, which does not know the group key.
+        let firings = BTreeSet::from_iter(alerts.iter().map(|one| firing_id(&alert_key(one))));
+        let has_had_it = |id: &&GroupId| {
+            let mut earlier = self.groups.get(id).into_iter().flat_map(Group::firings);
+            earlier.any(|firing| firings.contains(&firing))
+        };
+        let by_key = by_key.map(|(id, _)| id);
+        if !webhook.group_key.starts_with(FROM_API) {
+            return by_key.cloned();
+        }
+        let closed = by_key.into_iter().chain(same_labels).find(has_had_it);
+        closed.or(by_key).cloned()
     }
 
     fn record_receiver(&mut self, received: &ReceivedWebhook<'_>) {

@@ -8,6 +8,7 @@
 
 pub(crate) mod causes;
 mod combined;
+mod end_text;
 mod ending;
 mod summary;
 mod third_party;
@@ -17,6 +18,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 pub(crate) use combined::distinct_lines;
+pub(crate) use end_text::{end_text, flapping, last_seen, rule_text};
 pub(crate) use summary::{
     action, description, full_text, resolved_text, short_text, split_place, summary_has_place,
     without_advice,

@@ -3,9 +3,10 @@
 //! `pending` finds what a target must still be sent about one group, `news` which of its alerts are
 //! new, and `announcement` when they make a sound. `fallback` lets some targets wait for others,
 //! and `retry` says when a failed notification is sent again.
-//! `held` says from the same plan what holds each alert.
+//! `held` says from the same plan what holds each alert. `end_edit` comes after all of these.
 
 mod announcement;
+mod end_edit;
 mod fallback;
 pub(crate) mod held;
 mod news;
@@ -23,6 +24,7 @@ use crate::state::{Group, State, TargetState};
 use crate::time::Timestamp;
 use pending::{Pending, Priority};
 
+pub(crate) use end_edit::or_end_edit;
 pub(crate) use fallback::pending_or_fallback;
 pub(crate) use news::news;
 

@@ -70,7 +70,7 @@ fn as_of(age: Duration) -> String {
 }
 
 /// How long ago the texts of a group were last known to be true, if they are old.
-fn age_if_old(group: &Group, news: &[AlertKey], now: Timestamp) -> Option<Duration> {
+pub(super) fn age_if_old(group: &Group, news: &[AlertKey], now: Timestamp) -> Option<Duration> {
     // The line of an unknown group has its time.
     if !group.episode.open || group.unknown_since().is_some() {
         return None;

@@ -12,7 +12,7 @@ use crate::names::GroupId;
 use crate::notification::Notification;
 use crate::policy::{Policy, Severity};
 use crate::state::timeline::TimelineEntry;
-use crate::state::{Group, TrackedAlert};
+use crate::state::{Group, State, TrackedAlert};
 use crate::text::{clean, cut, day_and_time, duration, iso};
 use crate::time::{Timestamp, Zone};
 
@@ -93,6 +93,27 @@ impl Content {
             subject: "alert".to_owned(),
             title: "Alert".to_owned(),
             line,
+            ..Self::default()
+        }
+    }
+
+    /// What stays of a short message whose alerts have ended. The main message has the rest.
+    pub(super) fn for_end_edit(state: &State, notification: &Notification) -> Self {
+        let target = state.target_states.get(&notification.attempt.target);
+        let mut edits = target.into_iter().flat_map(|target| &target.end_edits);
+        let Some(edit) = edits.find(|edit| notification.edits.as_ref() == Some(&edit.id)) else {
+            return Self::without_group(notification);
+        };
+        let mark = if edit.has_recovered {
+            line::RESOLVED
+        } else {
+            line::CLOSED
+        };
+        Self {
+            line: line::with_mark(mark, &edit.text),
+            resolved: true,
+            is_grey: !edit.has_recovered,
+            main_message_link: edit.main_message_link.clone(),
             ..Self::default()
         }
     }

@@ -2,9 +2,10 @@
 //! needs.
 
 use std::cmp::Reverse;
+use std::time::Duration;
 
 use super::message::Link;
-use super::{action, line, links, unknown};
+use super::{action, age, line, links, unknown};
 use crate::describe;
 use crate::event::Suppression;
 use crate::hold::Held;
@@ -39,6 +40,10 @@ pub struct GroupDetails {
     pub has_recovered: bool,
     /// What it means that it is unknown, if it is.
     pub unknown: Option<&'static str>,
+    /// How long ago its texts were last known to be true, if that is long.
+    pub age: Option<Duration>,
+    /// What a person works on, if it is the notice of a maintenance that goes on.
+    pub maintained: Option<String>,
     /// Whether the router itself raised it. Alertmanager does not have it then.
     pub is_own: bool,
     /// Why Alertmanager sends nothing about it. A silence may outlast the episode.
@@ -172,6 +177,8 @@ pub(crate) fn details(state: &State, group: &Group, policy: &Policy) -> GroupDet
         } else {
             None
         },
+        age: age::age_if_old(group, &[], now),
+        maintained: (group.firing().find_map(|one| group.maintained_host(one))).map(str::to_owned),
         is_own: group.is_own(),
         suppression: group.muting.suppression,
         muted_until: group

@@ -131,7 +131,7 @@ fn text(
             lines.push(what_to_do(action));
         }
         // The main message needs no link to itself.
-        if notification.edits.is_none() {
+        if notification.kind != Kind::Edit {
             lines.extend(content.main_message_link.clone());
         }
     }

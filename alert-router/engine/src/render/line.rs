@@ -2,7 +2,6 @@
 //! message is late, the place, and what is wrong there.
 
 use std::collections::BTreeSet;
-use std::time::Duration;
 
 use super::delay::{delay, delay_reason};
 use super::{age, unknown};
@@ -13,7 +12,7 @@ use crate::policy::{Policy, Severity};
 use crate::state::certainty::Ending;
 use crate::state::history::Repeats;
 use crate::state::{Group, TrackedAlert};
-use crate::text::{cut, day_and_time, duration, ordinal, shared, units};
+use crate::text::{cut, day_and_time, duration, ordinal, units};
 use crate::time::Timestamp;
 
 /// The longest line with its mark, in UTF-16 units. A push notification shows about this much.
@@ -76,7 +75,7 @@ pub(super) fn alert_mark(alert: &TrackedAlert) -> &'static str {
         (true, _) if alert.is_unknown() => UNKNOWN,
         (true, _) => mark(alert.severity),
         (false, Ending::Recovered) => RESOLVED,
-        (false, Ending::Removed | Ending::Unproven | Ending::NoLongerReported) => CLOSED,
+        (false, _) => CLOSED,
     }
 }
 
@@ -118,11 +117,13 @@ pub(super) fn for_group(group: &Group, policy: &Policy, notification: &Notificat
             unknown::no_data(&text, since, now, &policy.zone, kind == Kind::Reminder)
         }
         _ if group.is_notice() && group.episode.open => describe::group_text(group),
-        _ if !group.episode.open && group.ending() != Ending::Recovered => unknown::ended(group),
+        _ if !group.episode.open && group.ending() != Ending::Recovered => {
+            describe::end_text(group, now)
+        }
         _ if !group.episode.open && notification.kind == Kind::ResolvedLate => {
             resolved_before_sent(group, policy, notification)
         }
-        _ if !group.episode.open => format!("{delay}{}", resolved(group, now)),
+        _ if !group.episode.open => format!("{delay}{}", describe::end_text(group, now)),
         Kind::Reminder => naming(
             still_after(group, now),
             describe::relevant_alerts(group),
@@ -245,7 +246,9 @@ fn repeats(group: &Group, alerts: &[&TrackedAlert], now: Timestamp) -> String {
     let repeats = alerts.iter().map(|alert| history.repeats(&alert.key));
     match repeats.min_by_key(|repeats| repeats.count) {
         None | Some(Repeats { count: 0 | 1, .. }) => String::new(),
-        Some(repeats) if group.episode.flapping => format!("{}: ", flapping(repeats, now)),
+        Some(repeats) if group.episode.flapping => {
+            format!("{}: ", describe::flapping(repeats, now))
+        }
         Some(Repeats { count: 2, .. }) => "again: ".to_owned(),
         Some(Repeats {
             count,
@@ -258,15 +261,6 @@ fn repeats(group: &Group, alerts: &[&TrackedAlert], now: Timestamp) -> String {
             )
         }
     }
-}
-
-/// `flapping (4 times in 12 min)`.
-fn flapping(repeats: Repeats, now: Timestamp) -> String {
-    format!(
-        "flapping ({} times in {})",
-        repeats.count,
-        duration(now.since(repeats.first_received_at))
-    )
 }
 
 /// `odin: no news for 6 days about "pool tank DEGRADED". Alertmanager may have lost it`.
@@ -287,26 +281,6 @@ fn stale(group: &Group, now: Timestamp) -> String {
     format!("{before}{}{after}", cut(what, room))
 }
 
-/// `odin: pool tank ONLINE again after 15 min`, or `cleared after 15 min: odin: …` if the rule has
-/// no text for the end.
-fn resolved(group: &Group, now: Timestamp) -> String {
-    let lasted = group.duration(now);
-    let history = group.history_by_alert();
-    let repeats = group.alerts.iter().map(|alert| history.repeats(&alert.key));
-    let after = match repeats.max_by_key(|repeats| repeats.count) {
-        Some(repeats) if group.episode.flapping => format!(
-            " after {}",
-            flapping(repeats, group.episode.closed_at.unwrap_or(now))
-        ),
-        _ if lasted > Duration::ZERO => format!(" after {}", duration(lasted)),
-        _ => String::new(),
-    };
-    match rule_text(group) {
-        Some(text) => format!("{text}{after}"),
-        None => format!("cleared{after}: {}", describe::subject(group)),
-    }
-}
-
 /// The title of a group that no longer fires.
 pub(super) fn closed_title(group: &Group) -> String {
     if group.episode.stale {
@@ -314,9 +288,10 @@ pub(super) fn closed_title(group: &Group) -> String {
     }
     match group.ending() {
         Ending::Recovered => {
-            rule_text(group).unwrap_or_else(|| format!("Over: {}", subject(group)))
+            describe::rule_text(group).unwrap_or_else(|| format!("Over: {}", subject(group)))
         }
         Ending::Removed => format!("Removed: {}", subject(group)),
+        Ending::SwitchedOff => format!("Switched off: {}", subject(group)),
         Ending::Unproven => format!("Not seen repaired: {}", subject(group)),
         Ending::NoLongerReported => format!("No longer reported: {}", subject(group)),
     }
@@ -328,15 +303,6 @@ pub(super) fn subject(group: &Group) -> String {
         return group.episode.subject.clone();
     }
     describe::subject(group)
-}
-
-/// The rule's text for the end, if all alerts of the group have the same.
-fn rule_text(group: &Group) -> Option<String> {
-    // The rule's text names one host, because it cannot know when the others return.
-    if group.episode.notified_of_several_hosts {
-        return Some("home: alert about several hosts cleared".to_owned());
-    }
-    shared(group.alerts.iter().map(describe::resolved_text))
 }
 
 /// `told late: odin: pool tank DEGRADED, from 02:09 to 02:24 (Discord 503)`.

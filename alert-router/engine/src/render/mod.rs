@@ -127,6 +127,7 @@ fn without_left_out<'a>(state: &'a State, notification: &Notification) -> Cow<'a
 /// The content of a notification: a digest of its groups, or its only group.
 fn collect_content(state: &State, policy: &Policy, notification: &Notification) -> Content {
     let mut content = match (notification.kind, notification.groups.as_slice()) {
+        (Kind::EndEdit, _) => return Content::for_end_edit(state, notification),
         (Kind::Digest(kind), groups)
             if kind != Digest::Infos || !infos::are_one_whole_group(state, groups) =>
         {

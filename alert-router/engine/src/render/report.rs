@@ -3,7 +3,7 @@
 use super::content::Content;
 use super::discord::{self, escape_and_cut};
 use super::line::{self, MAX_LINE};
-use super::message::{DiscordMessage, Embed, Field, MailMessage};
+use super::message::{Attachment, DiscordMessage, Embed, Field, MailMessage};
 use super::{escape, mail};
 use crate::policy::Severity;
 use crate::text::{clean, cut};
@@ -21,8 +21,14 @@ pub struct Report(Content);
 
 impl Report {
     /// A report with the mark of the `worst` fault that is seen. Without one, it is green only if
-    /// `sees_all`.
-    pub fn new(text: &str, worst: Option<Severity>, sees_all: bool, footer: &str) -> Self {
+    /// `sees_all`. `verdict` is the sentence below its line.
+    pub fn new(
+        text: &str,
+        verdict: &str,
+        worst: Option<Severity>,
+        sees_all: bool,
+        footer: &str,
+    ) -> Self {
         let mark = match worst {
             Some(severity) => line::mark(severity),
             None if sees_all => line::RESOLVED,
@@ -31,6 +37,7 @@ impl Report {
         Self(Content {
             line: line::with_mark(mark, &clean(text)),
             subject: clean(text),
+            description: Some(clean(verdict)),
             resolved: worst.is_none(),
             is_grey: mark == line::UNKNOWN,
             severity: worst.unwrap_or_default(),
@@ -40,20 +47,15 @@ impl Report {
     }
 
     /// Adds a section, unless it has no lines. The most important lines must come first, because
-    /// the others may only be counted.
+    /// Discord may have the others only in a file.
     pub fn add(&mut self, heading: &str, lines: &[String]) {
         if !lines.is_empty() && self.0.sections.len() < MAX_SECTIONS {
-            self.0.sections.push((
-                clean(heading),
-                lines
-                    .iter()
-                    .map(|text| cut(&clean(text), MAX_LINE))
-                    .collect(),
-            ));
+            let lines = lines.iter().map(|text| clean(text)).collect();
+            self.0.sections.push((clean(heading), lines));
         }
     }
 
-    /// Cuts the longest sections until all fit.
+    /// Cuts the longest sections until all fit, and each line that is too long.
     fn shortened(&self) -> Content {
         let mut content = self.0.clone();
         let total = |each: usize| {
@@ -72,7 +74,10 @@ impl Report {
             .filter(|(_, lines)| lines.len() > each)
         {
             let more = lines.split_off(each).len();
-            lines.push(format!("… and {more} more"));
+            lines.push(format!("… and {more} more, all in the file"));
+        }
+        for line in content.sections.iter_mut().flat_map(|(_, lines)| lines) {
+            *line = cut(line, MAX_LINE);
         }
         content
     }
@@ -85,21 +90,31 @@ impl Report {
             value: lines.iter().map(escaped).collect::<Vec<_>>().join("\n"),
             inline: false,
         };
+        let shortened = self.shortened();
+        let verdict = self.0.description.as_deref().unwrap_or_default();
         let embed = Embed {
-            fields: self.shortened().sections.iter().map(field).collect(),
-            ..discord::embed(&self.0, String::new())
+            fields: shortened.sections.iter().map(field).collect(),
+            ..discord::embed(
+                &self.0,
+                escape_and_cut(verdict, 2 * MAX_LINE, escape::discord),
+            )
+        };
+        let whole = || Attachment {
+            name: "report.txt".to_owned(),
+            text: self.mail(String::new()).text,
         };
         DiscordMessage {
             content: escaped(&self.0.line),
             embed: Some(embed),
+            attachment: (shortened.sections != self.0.sections).then(whole),
             silent: true,
             ..DiscordMessage::default()
         }
     }
 
-    /// Renders the mail. `seed` becomes the local part of its Message-ID.
+    /// Renders the mail, which has all lines. `seed` becomes the local part of its Message-ID.
     pub fn mail(&self, seed: String) -> MailMessage {
-        mail::report(&self.shortened(), seed)
+        mail::report(&self.0, seed)
     }
 }
 
@@ -109,7 +124,7 @@ mod tests {
 
     #[test]
     fn long_sections_share_the_screen_and_names_stay_text() {
-        let mut report = Report::new("Report", None, true, "");
+        let mut report = Report::new("Report", "All is well", None, true, "");
         for count in [2, 50, 50] {
             report.add("Pools", &vec![format!("<b>\n**{}", "_".repeat(500)); count]);
         }
@@ -121,7 +136,15 @@ mod tests {
                 .collect::<Vec<_>>(),
             [2, 7, 7]
         );
-        assert!(fields[1].value.ends_with("and 44 more") && fields[1].value.len() <= 1024);
+        assert!(
+            fields[1].value.ends_with("44 more, all in the file") && fields[1].value.len() <= 1024
+        );
+        for whole in [
+            report.discord().attachment.unwrap().text,
+            report.mail(String::new()).text,
+        ] {
+            assert_eq!(whole.matches(&"_".repeat(500)).count(), 102);
+        }
         assert!(
             !fields[1].value.contains("**") && !report.mail(String::new()).html.contains("<b>")
         );

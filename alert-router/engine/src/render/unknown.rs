@@ -17,26 +17,10 @@ pub(super) fn no_data(
     is_reminder: bool,
 ) -> String {
     let still = if is_reminder { "still " } else { "" };
-    last_seen(
+    describe::last_seen(
         text,
         &format!("{still}no data since {}", day_and_time(since, now, zone)),
     )
-}
-
-/// `odin: removed, last seen: pool tank SUSPENDED`, for a group that has not recovered.
-pub(super) fn ended(group: &Group) -> String {
-    let ending = group.ending();
-    let alerts = Vec::from_iter(group.alerts.iter().filter(|alert| alert.ending() == ending));
-    let unproven = alerts.first().filter(|_| ending == Ending::Unproven);
-    let why = unproven.and_then(|alert| crate::traits::why_unproven(&alert.labels));
-    last_seen(&describe::alerts_text(alerts), why.unwrap_or(ending.word()))
-}
-
-fn last_seen(text: &str, state: &str) -> String {
-    match describe::split_place(describe::without_advice(text)) {
-        ("", what) => format!("{state}, last seen: {what}"),
-        (place, what) => format!("{place}: {state}, last seen: {what}"),
-    }
 }
 
 /// What it means that a group is unknown, or has ended without a recovery.
@@ -47,6 +31,9 @@ pub(super) fn description(group: &Group) -> Option<&'static str> {
             Ending::Removed => {
                 Some("The subject of this alert was removed. No data has shown that it is healthy.")
             }
+            Ending::SwitchedOff => Some(
+                "Your settings have switched this alert off, or have changed its severity. The fault may still be there.",
+            ),
             Ending::Unproven => Some(
                 "The fault is no longer visible, but nothing has shown that it is repaired. Check it yourself.",
             ),

@@ -607,7 +607,7 @@ impl Entry {
         entry.is_host_down = nodes::is_host_down(alert);
         entry.has_new_subject = alert.has_new_subject;
         entry.is_quiet_return = alert.returned.is_some();
-        entry.due = alert.key.starts_at.after(nodes::head_start(alert));
+        entry.due = alert.fired_at().after(nodes::head_start(alert));
         entry.nodes = alert.annotations.get("nodes").map(Box::from);
         let mut labels = alert.labels.to_labels();
         let mut nodes = nodes::short_names(alert);

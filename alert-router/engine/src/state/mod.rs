@@ -28,6 +28,7 @@ pub(crate) mod period;
 mod recorded;
 mod resolution;
 mod rules_by_name;
+pub(crate) mod short_message;
 mod subject;
 pub(crate) mod target;
 pub(crate) mod timeline;

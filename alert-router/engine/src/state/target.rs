@@ -1,9 +1,10 @@
 //! The state of a target, and what it was sent about each group.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, VecDeque};
 
 use serde::{Deserialize, Serialize};
 
+use super::short_message::{EndEdit, ShortMessage};
 use crate::names::AlertKey;
 pub(crate) use crate::notification::MainMessage;
 use crate::notification::Notification;
@@ -33,6 +34,9 @@ pub(crate) struct TargetState {
     pub(crate) last_delivery_at: Option<Timestamp>,
     /// Why the target was stopped. Its messages are still tried.
     pub(crate) stop_reason: Option<String>,
+    /// The edits that wait until the target has nothing else to be sent, the oldest first.
+    #[serde(default, skip_serializing_if = "VecDeque::is_empty")]
+    pub(crate) end_edits: VecDeque<EndEdit>,
 }
 
 impl TargetState {
@@ -71,6 +75,9 @@ pub(crate) struct DeliveryState {
     pub(crate) end_sent: bool,
     /// The main message, which is kept up to date.
     pub(crate) main_message: Option<MainMessage>,
+    /// The short messages that have no end yet, the oldest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) short_messages: Vec<ShortMessage>,
     /// The seed of the mail that began the thread.
     pub(crate) thread_root: Option<String>,
     pub(crate) failures: Failures,

@@ -256,6 +256,16 @@ impl TrackedAlert {
         if self.has_new_subject {
             self.changed_at
         } else {
+            self.fired_at()
+        }
+    }
+
+    /// When its wait was over. That is `startsAt`, except for the alert about a silent sender, whose
+    /// `startsAt` is the beginning of the outage.
+    pub(crate) fn fired_at(&self) -> Timestamp {
+        if self.labels.get("alertname") == Some("SenderSilent") {
+            self.received_at
+        } else {
             self.key.starts_at
         }
     }

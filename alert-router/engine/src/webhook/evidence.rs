@@ -36,6 +36,8 @@ pub(crate) enum Finding {
     Healthy,
     /// The thing is gone, and its exporter works.
     Removed,
+    /// The owner's settings have ended it.
+    SwitchedOff,
     /// What showed the fault was wiped, and the fault may remain.
     Unproven,
     /// There was no data for days.
@@ -94,6 +96,7 @@ impl<'a> Evidence<'a> {
             "no_data" => Finding::NoData,
             "healthy" => Finding::Healthy,
             "removed" => Finding::Removed,
+            "off" => Finding::SwitchedOff,
             "unproven" => Finding::Unproven,
             "expired" => Finding::Expired,
             _ => return None,

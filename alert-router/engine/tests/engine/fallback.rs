@@ -77,7 +77,10 @@ fn a_mail_is_sent_if_discord_accepts_nothing_for_five_minutes() {
         &[over(&critical("tank")), over(&critical("usb"))],
     ));
     assert_eq!(world.deliver_all(&mail()), [Kind::Resolved]);
-    assert_eq!(world.deliver_all(&discord()), [Kind::Edit, Kind::Resolved]);
+    assert_eq!(
+        world.deliver_all(&discord()),
+        [Kind::Edit, Kind::Resolved, Kind::EndEdit]
+    );
 }
 
 #[test]

@@ -91,7 +91,10 @@ fn what_fires_again_before_its_end_was_told_goes_on_in_the_same_episode() {
         "a",
         &[healed(&alert("ZfsPoolDegraded", "critical", "tank", 500))],
     ));
-    assert_eq!(world.deliver_all(&discord()), [Kind::Edit, Kind::Resolved]);
+    assert_eq!(
+        world.deliver_all(&discord()),
+        [Kind::Edit, Kind::Resolved, Kind::EndEdit]
+    );
 }
 
 #[test]

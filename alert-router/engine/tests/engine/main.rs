@@ -8,6 +8,7 @@
 mod acknowledge;
 mod commands;
 mod drop;
+mod end_edits;
 mod ended;
 mod evidence;
 mod failing;

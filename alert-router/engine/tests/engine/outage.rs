@@ -118,7 +118,9 @@ fn each_break_rings_once_within_ten_minutes_with_its_name_and_its_end_too() {
             );
             house.works(2).finds(1, None);
             assert!(
-                house.lines.len() == 2 && house.lines[1].starts_with("✅ alerts from am"),
+                house.lines.len() == 2
+                    && house.lines[1].starts_with("✅ monitoring: ")
+                    && house.lines[1].contains(" again after "),
                 "{:?}",
                 house.lines
             );

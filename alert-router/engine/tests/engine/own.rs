@@ -32,7 +32,7 @@ fn a_silent_sender_is_told_once_and_its_return_too() {
     let edit = world.deliver_next(&discord());
     assert_eq!(
         world.line(&edit),
-        "✅ alerts from am arrive again after 5 min"
+        "✅ alerts from am arrive again after 15 min"
     );
 }
 

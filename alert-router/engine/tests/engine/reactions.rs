@@ -168,7 +168,7 @@ fn come_and_go(world: &mut World, alert: &Alert, away: u64) -> usize {
         let kinds = world.receive(hook("g", &[alert])).deliver_all(&discord());
         rings += kinds
             .iter()
-            .filter(|kind| ![Kind::Edit, Kind::Resolved].contains(kind))
+            .filter(|kind| ![Kind::Edit, Kind::EndEdit, Kind::Resolved].contains(kind))
             .count();
         world.deliver_all(&mail());
         world.wait(seconds);

@@ -121,7 +121,8 @@ fn a_silent_sender_is_reminded_of_with_the_current_duration_also_after_a_restart
     let mut world = silent(policy());
     let lines = pass(&mut world, 5 * HOUR);
     assert!(
-        lines.len() == 1 && lines[0].starts_with("🔴 still after 4 h: am: silent for 4 h 10 min"),
+        lines.len() == 1
+            && lines[0].starts_with("🔴 still after 4 h 10 min: am: silent for 4 h 10"),
         "{lines:?}"
     );
     restart(&mut world);

@@ -704,7 +704,8 @@ fn replicas_of_prometheus_give_one_alert() {
         !house.run(30, &[]).marks().contains(['❔', '⚪', '✅']),
         "one replica has stopped"
     );
-    assert_eq!(house.run(1, &[("healthy", &suspended())]).marks(), "✅ ✅");
+    let end = house.run(1, &[("healthy", &suspended())]).marks();
+    assert_eq!(end, "✅ ✅ ✅", "{:?}", house.take());
 }
 
 #[test]

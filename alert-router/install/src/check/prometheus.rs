@@ -15,6 +15,7 @@ use serde::Deserialize;
 
 use super::finding::{Finding, names};
 use super::server::{address, configuration, date};
+use crate::stack::network;
 use crate::stack::prometheus_version::too_old_server;
 
 /// How long it may take to list targets and Alertmanagers after a reload.
@@ -154,7 +155,7 @@ pub(super) fn sending(prometheus: &Prometheus, lacking: &[&str]) -> Vec<Finding>
     let is_listed = |url: &str| {
         alertmanagers
             .iter()
-            .any(|one| address(&one.url) == address(url))
+            .any(|one| network::is_same(&address(&one.url), &address(url)))
     };
     let unlisted = lacking.iter().copied().find(|url| !is_listed(url));
     let what = match names(alertmanagers.iter().map(|one| &one.url)).as_str() {

@@ -4,6 +4,7 @@
 //! of a host. `prometheus_version` says which versions are too old, and `receiver` what
 //! Alertmanager needs to send here.
 
+pub(crate) mod network;
 pub(crate) mod pods;
 pub(crate) mod prometheus_version;
 pub(crate) mod receiver;

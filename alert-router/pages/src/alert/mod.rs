@@ -8,7 +8,7 @@
 //!
 //! `/alert/GROUP` leads to the latest episode.
 //!
-//! The form posts to the page's own URL, so the page never contains the signed link.
+//! The form posts to the page's own URL. Only a signed page contains a signed link.
 //!
 //! `find` looks the episode up, `silenced` its silences, `view` makes the HTML, and `buttons` does
 //! what is pressed.
@@ -21,7 +21,7 @@ mod view;
 use std::sync::Arc;
 use std::time::Duration;
 
-use gjallarhorn_engine::ActionLinks;
+use gjallarhorn_engine::{Action, ActionLinks};
 use gjallarhorn_service::http::{Answer, Head, Request, Route};
 
 pub(crate) use crate::facts::problems::ALERT_PATH as PATH;
@@ -171,7 +171,6 @@ impl AlertPages {
             404,
             "Not known",
             PATH,
-            None,
             &notice.to_string(),
         ))
     }
@@ -224,6 +223,8 @@ impl AlertPages {
             rights,
             can_silence,
             silences,
+            signed_close: (access.key.as_ref())
+                .and_then(|key| key.sibling(head.path(), Action::Close.word(), shared.clock.now())),
             failure,
             graph,
             query,
@@ -231,7 +232,7 @@ impl AlertPages {
         };
         let html = self
             .secrets
-            .scrub(&frame(page.title(), PATH, None, &page.to_string()));
+            .scrub(&frame(page.title(), PATH, false, &page.to_string()));
         crate::with_policy(status, html, POLICY)
     }
 

@@ -10,7 +10,7 @@ use super::buttons::SILENCES;
 use super::find::Found;
 use super::silenced::Silenced;
 use crate::facts::problems::{page_path, without_mark};
-use crate::mute::close;
+use crate::mute::{close, maintenance};
 use crate::runbooks::{self, Filled, Values};
 
 /// The most consequences that are listed.
@@ -36,6 +36,8 @@ pub(super) struct Page<'a> {
     pub(super) can_silence: bool,
     /// `None` if Alertmanager has not answered.
     pub(super) silences: Option<Silenced>,
+    /// The signed link to the page that closes it, for a reader with a signed link.
+    pub(super) signed_close: Option<String>,
     /// Why a button has failed.
     pub(super) failure: Option<String>,
     /// The URL of the graph.
@@ -48,6 +50,10 @@ pub(super) struct Page<'a> {
 impl Page<'_> {
     /// What is or was wrong.
     pub(super) fn title(&self) -> &str {
+        // The engine's last text may have the value of the recovery.
+        if let Some(episode) = self.found.ended() {
+            return &episode.text;
+        }
         let live = self.found.live.as_ref().map(|live| live.text.as_str());
         live.or(self
             .found
@@ -71,10 +77,17 @@ impl Page<'_> {
 
         let (severity, since) = (live.severity.as_str(), day_and_time(&live.since, &self.now));
         let lasted = ago(live.ended_at.unwrap_or(self.now).since(live.since));
+        let age = live
+            .age
+            .map(|age| format!("; its text is {} old", ago(age)));
         match (live.ended_at, live.unknown) {
+            _ if live.maintained.is_some() => ("closed", format!("maintenance since {since}")),
             (None, None) => (
                 severity,
-                format!("{severity}, firing for {lasted}, since {since}"),
+                format!(
+                    "{severity}, firing for {lasted}, since {since}{}",
+                    age.unwrap_or_default()
+                ),
             ),
             (None, Some(_)) => ("unknown", format!("unknown, was {severity} since {since}")),
             _ if live.has_recovered => (
@@ -91,18 +104,18 @@ impl Page<'_> {
     fn recorded_state(&self, episode: &Episode) -> (&'static str, String) {
         let (class, end) = match episode.standing {
             Standing::Over => ("over", format!("over after {}", episode.duration())),
-            Standing::Removed | Standing::Unproven | Standing::NoLongerReported => {
-                ("closed", episode.duration())
-            }
+            Standing::Removed
+            | Standing::SwitchedOff
+            | Standing::Unproven
+            | Standing::NoLongerReported => ("closed", episode.duration()),
             Standing::Firing | Standing::Unknown => ("unknown", "its end is not known".to_owned()),
         };
-        let class = if episode.is_maintenance {
-            "closed"
-        } else {
-            class
+        let (class, severity) = match episode.severity {
+            _ if episode.is_maintenance => ("closed", "maintenance"),
+            _ if episode.is_absence() => ("closed", "outage"),
+            severity => (class, severity.map_or("alert", Severity::as_str)),
         };
 
-        let severity = episode.severity.map_or("alert", Severity::as_str);
         let since = day_and_time(&Timestamp(episode.started_ms), &self.now);
         (class, format!("{severity} of {since}, {end}"))
     }
@@ -205,6 +218,27 @@ impl Page<'_> {
         runbooks::filled(path.rsplit('/').next()?, Some(values))
     }
 
+    /// The lines of what to do. A command that ends with `NODE` gets the value of the runbook.
+    fn action(&self, alert: &AlertDetails) -> Vec<String> {
+        let mut lines = alert.action_lines.clone();
+        if lines.iter().any(|line| line.contains(" NODE`"))
+            && let Some(node) = self
+                .runbook()
+                .and_then(|mut runbook| runbook.values.remove("NODE"))
+        {
+            for line in &mut lines {
+                *line = line.replace(" NODE`", &format!(" {node}`"));
+            }
+        }
+        lines
+    }
+
+    /// The path of the page that ends it, if it is a maintenance that goes on.
+    fn end_of_maintenance(&self) -> Option<String> {
+        let name = self.found.live.as_ref()?.maintained.as_ref()?;
+        Some(format!("{}/0", maintenance::path_of(name)))
+    }
+
     /// The link to the runbook of another project.
     fn foreign_runbook(&self) -> Option<&str> {
         self.alert?
@@ -261,6 +295,7 @@ mod tests {
             rights: Rights::Act(None),
             can_silence: false,
             silences: None,
+            signed_close: None,
             failure: None,
             graph: None,
             query: String::new(),

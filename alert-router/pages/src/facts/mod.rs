@@ -5,7 +5,9 @@
 //! `read_back` counts the data that was read back, and `changes` lists what came or went.
 
 pub(crate) mod changes;
+pub(crate) mod delivery;
 pub(crate) mod muted;
 pub(crate) mod order;
 pub(crate) mod problems;
 pub(crate) mod read_back;
+pub(crate) mod senders;

@@ -9,7 +9,7 @@ use gjallarhorn_daemon::api::alertmanager::{Alertmanagers, Answer, Standing, USU
 use gjallarhorn_daemon::shared::Shared;
 use gjallarhorn_daemon::text::printable;
 use gjallarhorn_daemon::time::day_and_time;
-use gjallarhorn_engine::{Engine, GroupId, Muted, Reaction, Severity, Timestamp};
+use gjallarhorn_engine::{Engine, GroupId, Muted, Reaction, Timestamp};
 use gjallarhorn_text::shell;
 use tokio::sync::Mutex;
 use tokio::time::{Instant, timeout};
@@ -47,8 +47,8 @@ pub(crate) struct Listing {
     pub(crate) arriving: Vec<Muted>,
     /// Why it may be incomplete, as a sentence.
     pub(crate) problem: Option<String>,
-    /// The severities of the muted alerts that fire in Alertmanager, and are in no message.
-    unsent: Vec<Severity>,
+    /// The muted alerts that fire in Alertmanager, and are in no message.
+    pub(crate) unsent: Vec<Muted>,
 }
 
 /// One thing that mutes, or an alert that waits.
@@ -106,15 +106,9 @@ impl Entry {
 }
 
 impl Listing {
-    /// The severities of the muted alerts that fire, and are in no message.
-    pub(crate) fn unsent(&self) -> impl Iterator<Item = Severity> {
-        self.unsent.iter().copied()
-    }
-
-    /// The same with the alerts that are on their way.
-    pub(crate) fn untold(&self) -> impl Iterator<Item = Severity> {
-        let arriving = self.arriving.iter().map(|one| one.severity);
-        self.unsent().chain(arriving)
+    /// How many alerts fire in Alertmanager and are in no message, because they are muted or new.
+    pub(crate) fn untold(&self) -> usize {
+        self.unsent.len() + self.arriving.len()
     }
 
     /// A line for each alert that is on its way.
@@ -202,7 +196,7 @@ fn listing(shared: &Shared, answer: &Answer, silences: Option<&[Standing]>) -> L
             continue;
         }
         if muted.episode.is_none() {
-            listing.unsent.push(muted.severity);
+            listing.unsent.push(muted.clone());
         }
         if !muted.is_silence || silences.is_none() {
             listing.entries.push(entry(&engine, &muted));

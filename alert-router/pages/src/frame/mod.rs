@@ -18,16 +18,14 @@ const STYLE: &str = include_str!("style.css");
 const SCRIPT: &str = concat!(include_str!("common.js"), include_str!("frame.js"));
 static SCRIPT_HASH: LazyLock<String> = LazyLock::new(|| hash(SCRIPT));
 
-/// Loads a page again after ten seconds.
-pub(crate) const AGAIN: Option<&str> = Some("10");
-
 /// The pages in the menu.
-const MENU: [(&str, &str); 5] = [
+const MENU: [(&str, &str); 6] = [
     ("/", "Status"),
     ("/wall", "Wall"),
     ("/history", "History"),
     ("/preview", "Preview"),
     ("/runbooks", "Runbooks"),
+    ("/manual", "Manual"),
 ];
 
 #[derive(Template)]
@@ -35,18 +33,18 @@ const MENU: [(&str, &str); 5] = [
 struct Frame<'a> {
     title: &'a str,
     here: &'a str,
-    refresh: Option<&'a str>,
+    is_refreshed: bool,
     body: &'a str,
 }
 
 /// A whole page around `body`, the HTML of a template. `here` is the path, to mark it in the menu.
-/// `refresh` is the content of the tag of this name, and is not escaped.
+/// A page that `is_refreshed` loads itself again every ten seconds.
 #[must_use]
-pub(crate) fn frame(title: &str, here: &str, refresh: Option<&str>, body: &str) -> String {
+pub(crate) fn frame(title: &str, here: &str, is_refreshed: bool, body: &str) -> String {
     Frame {
         title,
         here,
-        refresh,
+        is_refreshed,
         body,
     }
     .to_string()
@@ -81,7 +79,7 @@ mod tests {
 
     #[test]
     fn a_page_loads_nothing() {
-        let page = frame("x", "/", AGAIN, "");
+        let page = frame("x", "/", true, "");
         for word in ["url(", "@import", "src=", "http:"] {
             assert!(!page.contains(word), "{word}");
         }

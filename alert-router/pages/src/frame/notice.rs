@@ -33,6 +33,6 @@ impl<'a> Notice<'a> {
             link: Some(link),
             ..Notice::new(heading, "")
         };
-        crate::answer_with_form(404, "Not found", "", None, &notice.to_string())
+        crate::answer_with_form(404, "Not found", "", &notice.to_string())
     }
 }

@@ -13,6 +13,7 @@ use askama::Template;
 use gjallarhorn_daemon::ledger::LedgerError;
 use gjallarhorn_daemon::ledger::episodes::{Episode, Episodes, Filter, frequent};
 use gjallarhorn_daemon::ledger::reader::LedgerReader;
+use gjallarhorn_daemon::ledger::timeline::{Step, later_time};
 use gjallarhorn_daemon::names::is_host;
 use gjallarhorn_daemon::time::formatted;
 use gjallarhorn_engine::{Severity, Standing, Timestamp};
@@ -29,6 +30,8 @@ use days::{Day, Hours, Month, name_in_ledger};
 const PATH: &str = "/history";
 /// Episodes on one page.
 const SHOWN: usize = 30;
+/// The most lines about what has joined one of them.
+const MAX_ADDITIONS: usize = 4;
 /// The most episodes in which the frequent alerts are counted.
 const COUNTED: usize = 500;
 const WEEK_MS: i64 = 7 * 24 * 3_600_000;
@@ -56,7 +59,7 @@ pub(crate) fn route(controls: &Arc<Controls>, ledger: &Arc<LedgerReader>) -> Rou
                 .text(move |directory| body(directory, &request.head, now, hours))
                 .await
             {
-                Ok(body) => answer_with_form(200, "What happened", PATH, None, &body),
+                Ok(body) => answer_with_form(200, "What happened", PATH, &body),
                 Err(answer) => answer,
             }
         }
@@ -116,8 +119,9 @@ fn body(
 
     let ledger = Episodes::open(directory)?;
     let (episodes, older) = ledger.search(before, SHOWN, &filter)?;
-    let mut silences = BTreeMap::new();
+    let (mut silences, mut additions) = (BTreeMap::new(), BTreeMap::new());
     for episode in &episodes {
+        additions.insert(episode.id, ledger.additions(episode)?);
         silences.extend(ledger.silence(episode)?.map(|why| (episode.id, why)));
     }
 
@@ -126,6 +130,7 @@ fn body(
         filter,
         episodes,
         silences,
+        additions,
         older,
         month,
         bars: BTreeMap::new(),
@@ -154,6 +159,8 @@ struct Page {
     episodes: Vec<Episode>,
     /// Why episodes rang late or never, by their ids.
     silences: BTreeMap<i64, String>,
+    /// What has joined each episode, by its id.
+    additions: BTreeMap<i64, Vec<Step>>,
     /// Where the next page begins.
     older: Option<i64>,
     month: Month,
@@ -173,6 +180,27 @@ impl Page {
 
     fn silence(&self, episode: &Episode) -> Option<&String> {
         self.silences.get(&episode.id)
+    }
+
+    /// The first subjects that have joined an episode, each with its time. Its page has all.
+    fn additions(&self, episode: &Episode) -> Vec<String> {
+        let all = self
+            .additions
+            .get(&episode.id)
+            .map_or(&[][..], Vec::as_slice);
+        let line = |step: &Step| match episode.is_absence() {
+            true => step.text.clone(),
+            false => format!(
+                "{} {}",
+                later_time(episode.started_ms, step.at_ms),
+                step.text
+            ),
+        };
+        let mut lines = Vec::from_iter(all.iter().take(MAX_ADDITIONS).map(line));
+        if all.len() > MAX_ADDITIONS {
+            lines.push(format!("and {} more", all.len() - MAX_ADDITIONS));
+        }
+        lines
     }
 
     /// The query of the next page, with the same filter.
@@ -240,10 +268,14 @@ fn severity(episode: &Episode) -> &'static str {
 fn mark(episode: &Episode) -> (&'static str, &'static str) {
     match episode.standing {
         _ if episode.is_maintenance => ("🔧", "soft"),
+        _ if episode.is_absence() => ("❔", "soft"),
         Standing::Firing => ("🔔", "bad"),
         Standing::Unknown => ("❔", "unknown"),
         Standing::Over => ("✅", "good"),
-        Standing::Removed | Standing::Unproven | Standing::NoLongerReported => ("⚪", "soft"),
+        Standing::Removed
+        | Standing::SwitchedOff
+        | Standing::Unproven
+        | Standing::NoLongerReported => ("⚪", "soft"),
     }
 }
 

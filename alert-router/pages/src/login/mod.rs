@@ -170,7 +170,7 @@ fn page(status: u16) -> Answer {
         is_refused: status == 403,
     }
     .to_string();
-    answer_with_form(status, "Log in", PATH, None, &body)
+    answer_with_form(status, "Log in", PATH, &body)
 }
 
 #[cfg(test)]

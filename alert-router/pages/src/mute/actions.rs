@@ -16,7 +16,6 @@ use gjallarhorn_service::http::{Answer, Head, Request, Route};
 
 use super::{close, silences};
 use crate::answer_with_form;
-use crate::facts::problems::{ALERT_PATH, page_path};
 use crate::frame::notice::Notice;
 
 /// How long a silence lasts; the label of the link says so too.
@@ -71,7 +70,7 @@ impl Actions {
                     button: Some(label),
                     ..Notice::new(&group.line, effect)
                 };
-                about(&group, 200, action.label(), notice)
+                self.about(&request.head, 200, action.label(), notice)
             }
             Err(answer) => answer,
         }
@@ -88,12 +87,17 @@ impl Actions {
             Action::Close => ("Closed", self.close(&group).await),
         };
         match done {
-            Ok(heading) => about(&group, 200, title, Notice::new(&heading, &group.line)),
+            Ok(heading) => self.about(
+                &request.head,
+                200,
+                title,
+                Notice::new(&heading, &group.line),
+            ),
             Err(error) => {
                 let status = if error.is::<SubmitError>() { 503 } else { 502 };
                 let reason = format!("{error:#}.");
-                about(
-                    &group,
+                self.about(
+                    &request.head,
                     status,
                     "Not done",
                     Notice::new("This did not work", &reason),
@@ -155,18 +159,14 @@ impl Actions {
             .into_iter()
             .find(|group| group.id == id && group.episode == episode);
         let Some(group) = group else {
-            let page = format!("{ALERT_PATH}/{id}/{episode}");
-            let notice = Notice {
-                link: Some((&page, ActionLinks::PAGE_LABEL)),
-                ..Notice::new(
-                    "This alert is closed",
-                    "Its message and the history say why.",
-                )
-            };
-            return Err(answer(200, "Over", &notice));
+            let notice = Notice::new(
+                "This alert is closed",
+                "Its message and the history say why.",
+            );
+            return Err(self.about(head, 200, "Over", notice));
         };
         if action == Action::Close && group.unknown_alerts == 0 {
-            return Err(about(&group, 409, "Nothing to close", close::nothing()));
+            return Err(self.about(head, 409, "Nothing to close", close::nothing()));
         }
         Ok((action, group))
     }
@@ -184,15 +184,17 @@ impl Actions {
             .find(|known| known.word() == action)?;
         Some((action, GroupId(group.to_owned()), episode.parse().ok()?))
     }
-}
 
-/// A notice that leads to the page of its alert.
-fn about(group: &FiringGroup, status: u16, title: &str, notice: Notice<'_>) -> Answer {
-    let page = page_path(group);
-    let link = Some((page.as_str(), ActionLinks::PAGE_LABEL));
-    answer(status, title, &Notice { link, ..notice })
+    /// A notice that leads to the page of its alert, by a link that is signed like its own. So
+    /// whoever could silence an alert can undo that.
+    fn about(&self, head: &Head, status: u16, title: &str, notice: Notice<'_>) -> Answer {
+        let now = self.shared.clock.now();
+        let page = self.key.sibling(head.path(), ActionLinks::PAGE_WORD, now);
+        let link = page.as_deref().map(|page| (page, ActionLinks::PAGE_LABEL));
+        answer(status, title, &Notice { link, ..notice })
+    }
 }
 
 fn answer(status: u16, title: &str, notice: &Notice<'_>) -> Answer {
-    answer_with_form(status, title, PATH, None, &notice.to_string())
+    answer_with_form(status, title, PATH, &notice.to_string())
 }

@@ -210,5 +210,5 @@ fn list(groups: &[&FiringGroup]) -> String {
 }
 
 fn answer(status: u16, notice: &Notice<'_>) -> Answer {
-    answer_with_form(status, "Close an alert", PATH, None, &notice.to_string())
+    answer_with_form(status, "Close an alert", PATH, &notice.to_string())
 }

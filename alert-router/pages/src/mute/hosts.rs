@@ -71,6 +71,13 @@ impl Hosts {
         self.others.extend(FiringGroup::other_names(labels));
     }
 
+    /// Why a maintenance cannot have this name: a person means the whole house by it.
+    pub(crate) fn refusal(&self, wanted: &str) -> Option<&'static str> {
+        let is_known = self.names.contains(wanted) || self.others.contains(wanted);
+        (wanted.eq_ignore_ascii_case("all") && !is_known)
+            .then_some("There is no maintenance of the whole house. Start one for each host")
+    }
+
     /// A sentence if nothing has this name, or if it is also that of a host.
     #[must_use]
     pub(crate) fn warning(&self, wanted: &str) -> Option<String> {

@@ -9,6 +9,7 @@ use std::time::Duration;
 
 use askama::Template;
 use gjallarhorn_daemon::access::redirect;
+use gjallarhorn_daemon::text::natural_order;
 use gjallarhorn_engine::Timestamp;
 use gjallarhorn_service::address::encoded_path;
 use gjallarhorn_service::http::{Answer, Head, Request, Route};
@@ -86,7 +87,8 @@ async fn list(controls: &Controls, head: &Head) -> Answer {
             .maintenance(now)
             .map(|(host, until)| (host.to_owned(), Some(until))),
     );
-    hosts.retain(|host, _| is_name(host));
+    let mut hosts = Vec::from_iter(hosts.into_iter().filter(|(host, _)| is_name(host)));
+    hosts.sort_by_cached_key(|(host, _)| natural_order(host));
     answer(
         200,
         &List {
@@ -102,7 +104,7 @@ async fn list(controls: &Controls, head: &Head) -> Answer {
 #[template(path = "mute/maintenance.html")]
 struct List {
     /// With the end of their maintenance.
-    hosts: BTreeMap<String, Option<Timestamp>>,
+    hosts: Vec<(String, Option<Timestamp>)>,
     is_typed_wrong: bool,
     now: Timestamp,
     from: &'static str,
@@ -134,11 +136,16 @@ fn parse(path: &str) -> Option<Wish> {
 
 async fn confirm(controls: &Controls, wish: &Wish) -> Answer {
     let Wish { host, minutes } = wish;
+    let hosts = controls.hosts().await;
+    if let Some(why) = hosts.refusal(host).filter(|_| *minutes > 0) {
+        return answer(400, &Notice::new(why, ""));
+    }
+
     let (question, warning, button) = match *minutes {
         0 => (format!("End the maintenance of {host}?"), None, "End it"),
         _ => (
             format!("No messages about {host} for {}?", exact(minutes * 60)),
-            controls.hosts().await.warning(host),
+            hosts.warning(host),
             "Start",
         ),
     };
@@ -171,5 +178,5 @@ fn from(head: &Head) -> &'static str {
 }
 
 fn answer(status: u16, body: &impl Template) -> Answer {
-    answer_with_form(status, "Maintenance", PATH, None, &body.to_string())
+    answer_with_form(status, "Maintenance", PATH, &body.to_string())
 }

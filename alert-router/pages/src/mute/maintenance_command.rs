@@ -38,11 +38,14 @@ async fn answer(controls: Arc<Controls>, head: Head) -> Answer {
         Err(why) => return Answer::text(400, format!("{why}.\n")),
     };
     // It begins all the same: a script may name a host that Prometheus does not scrape.
-    let warning = if time.is_zero() {
-        None
-    } else {
-        controls.hosts().await.warning(&host)
-    };
+    let mut warning = None;
+    if !time.is_zero() {
+        let hosts = controls.hosts().await;
+        if let Some(why) = hosts.refusal(&host) {
+            return Answer::text(400, format!("{why}.\n"));
+        }
+        warning = hosts.warning(&host);
+    }
     let warning = warning
         .map(|text| format!("Warning: {text}\n"))
         .unwrap_or_default();

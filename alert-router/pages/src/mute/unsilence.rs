@@ -56,7 +56,7 @@ impl Unsilence {
                     ticket: Some(self.controls.access.form_ticket()),
                     ..Notice::new("End this silence?", &entry.line)
                 };
-                answer_with_form(200, "Silence", UNSILENCE_PATH, None, &notice.to_string())
+                answer_with_form(200, "Silence", UNSILENCE_PATH, &notice.to_string())
             }
             (None, Some(problem)) => refusal(502, problem),
             (None, None) => refusal(404, "This silence has ended"),
@@ -122,5 +122,5 @@ fn refusal(status: u16, heading: &str) -> Answer {
         link: Some(("/", "Status")),
         ..Notice::new(heading, "")
     };
-    answer_with_form(status, "Silence", UNSILENCE_PATH, None, &notice.to_string())
+    answer_with_form(status, "Silence", UNSILENCE_PATH, &notice.to_string())
 }

@@ -17,7 +17,7 @@ use gjallarhorn_engine::{Action, ActionLinks, FiringGroup, Timestamp};
 use gjallarhorn_service::http::{Head, Route};
 
 use crate::facts::problems::{ALERT_PATH, page_path, problems};
-use crate::frame::{AGAIN, frame};
+use crate::frame::frame;
 use markdown::html;
 
 /// The most open alerts that are listed in place of messages.
@@ -62,7 +62,7 @@ fn page(shared: &Shared, head: &Head) -> String {
     frame(
         "What your phone would show",
         "/preview",
-        AGAIN.filter(|_| !still),
+        !still,
         &without_signatures(&body),
     )
 }

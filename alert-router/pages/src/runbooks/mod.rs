@@ -2,27 +2,33 @@
 //! works without the internet.
 //!
 //! `values` says which placeholder gets which value, `commands` quotes it, and `procedures` adds
-//! the sections of the manual that a runbook links to. `manual` shows the other pages.
+//! the sections of the manual that a runbook links to. `manual` shows the other pages, and
+//! `search` finds words in both. `tables` makes a table readable on a phone.
 
 mod commands;
 pub(crate) mod manual;
 mod procedures;
+mod search;
 #[cfg(test)]
 mod sources;
+mod tables;
 mod values;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use askama::Template;
+use gjallarhorn_daemon::catalogue;
 use gjallarhorn_daemon::installation::COMMANDS;
 use gjallarhorn_service::http::{Answer, Route};
 use include_dir::{Dir, include_dir};
 use pulldown_cmark::{Event, HeadingLevel, Options, Parser, Tag, TagEnd, html};
 
-use crate::answer;
 use crate::frame::frame;
 use crate::frame::notice::Notice;
+use crate::{answer, answer_with_form};
 use commands::{Command, Part};
+use search::Question;
+use tables::Columns;
 pub(super) use values::Values;
 
 const PATH: &str = "/runbooks";
@@ -42,7 +48,7 @@ pub(crate) fn route() -> Route {
             .trim_matches('/')
             .to_owned();
         std::future::ready(if name.is_empty() {
-            list()
+            list(&Question::of(&request.head))
         } else {
             runbook(&name)
         })
@@ -68,38 +74,70 @@ pub(crate) fn path(name: &str) -> Option<String> {
 #[derive(Template)]
 #[template(path = "runbooks/list.html")]
 struct List<'a> {
-    /// The name of each, and its first sentence.
-    runbooks: BTreeMap<&'a str, String>,
+    /// The HTML of the search.
+    search: String,
+    /// The name and the first sentence of each runbook, by its topic.
+    topics: BTreeMap<&'a str, BTreeMap<&'a str, String>>,
 }
 
 /// A runbook, as the HTML that was made of our own Markdown.
 #[derive(Template)]
 #[template(
-    source = "<article><h1>{{ self.0.name }}</h1>{{ self.0.html|safe }}</article>",
+    source = "<article><h1>{{ self.0.name }}</h1>{{ self.0.contents()|safe }}{{ self.0.html|safe }}</article>",
     ext = "html"
 )]
 struct Article(Filled);
 
-fn list() -> Answer {
-    let runbooks = RUNBOOKS.files().filter_map(|file| {
-        let bold = file.contents_utf8()?.split("**").nth(1).unwrap_or_default();
+/// The topics of the list, each with the rule files whose alerts it has.
+const TOPICS: [(&str, &[&str]); 8] = [
+    ("Backups", &["backup", "backup-upkeep", "stores"]),
+    (
+        "Cluster and its quorum",
+        &["datastore", "microk8s", "node", "quorum"],
+    ),
+    ("Hosts", &["host-health", "hosts", "ipmi"]),
+    ("Kubernetes apps", &["certificates", "gitops", "kubernetes"]),
+    ("Monitoring itself", &["prometheus", "watchers", "watching"]),
+    (
+        "Pools and disks",
+        &["datasets", "disks", "smart", "zfs", "zfs-io"],
+    ),
+    ("Power, internet and websites", &["house"]),
+    ("Raspberry Pi", &["pi"]),
+];
+
+/// The name and the Markdown of each runbook.
+fn all() -> impl Iterator<Item = (&'static str, &'static str)> {
+    let files = RUNBOOKS.files();
+    files.filter_map(|file| Some((file.path().file_stem()?.to_str()?, file.contents_utf8()?)))
+}
+
+/// The same with the path of each.
+fn pages() -> impl Iterator<Item = (String, &'static str)> {
+    all().map(|(name, markdown)| (format!("{PATH}/{name}"), markdown))
+}
+
+fn list(question: &Question) -> Answer {
+    let mut topics: BTreeMap<&str, BTreeMap<&str, String>> = BTreeMap::new();
+    for (name, markdown) in all().filter(|_| question.is_empty()) {
+        let file = catalogue::entry(name).map_or("", |alert| &alert.file);
+        let topic = TOPICS.iter().find(|(_, files)| files.contains(&file));
+        let topic = topics.entry(topic.map_or("Others", |(topic, _)| topic));
+
+        let bold = markdown.split("**").nth(1).unwrap_or_default();
         let fault = bold.split_inclusive(". ").next().unwrap_or_default();
-        Some((file.path().file_stem()?.to_str()?, fault.replace('`', "")))
-    });
-    let runbooks = runbooks.collect();
-    answer(frame(
-        "Runbooks",
-        PATH,
-        None,
-        &List { runbooks }.to_string(),
-    ))
+        topic.or_default().insert(name, fault.replace('`', ""));
+    }
+
+    let search = question.form(PATH, pages());
+    answer_with_form(200, "Runbooks", PATH, &List { search, topics }.to_string())
 }
 
 fn runbook(name: &str) -> Answer {
     let Some(runbook) = filled(name, None) else {
         return Notice::not_found("There is no such runbook", (PATH, "All runbooks"));
     };
-    answer(frame(name, PATH, None, &Article(runbook).to_string()))
+    answer(frame(name, PATH, false, &Article(runbook).to_string()))
 }
 
 /// A runbook with the values of an alert in its commands.
@@ -118,6 +156,8 @@ pub(super) struct Filled {
     procedures: Vec<procedures::Procedure>,
     /// The words that the runbook and its procedures declare as placeholders.
     placeholders: Vec<&'static str>,
+    /// The anchor and the text of each main heading below the title.
+    headings: Vec<(String, String)>,
     /// It is a page of the manual, which is shown as it is written.
     is_manual: bool,
 }
@@ -138,7 +178,17 @@ pub(super) fn filled(name: &str, values: Option<Values<'_>>) -> Option<Filled> {
     ))
 }
 
+/// The links to the headings of a long page.
+#[derive(Template)]
+#[template(path = "runbooks/contents.html")]
+struct Contents<'a>(&'a [(String, String)]);
+
 impl Filled {
+    /// The HTML of its table of contents; empty for a short page.
+    pub(super) fn contents(&self) -> String {
+        Contents(&self.headings).to_string()
+    }
+
     /// One line of a command as HTML.
     fn command(&mut self, line: &str, values: Option<Values<'_>>) -> String {
         let fitted = values.and_then(|values| values.with_new_device(line));
@@ -208,6 +258,8 @@ impl Filled {
         let mut is_code = false;
         let mut is_title = false;
         let events = Parser::new_ext(markdown, Options::ENABLE_TABLES).into_offset_iter();
+        let mut columns = Columns::default();
+        let events = events.map(|(event, range)| (columns.name_cell(event), range));
         let events = events.filter_map(|(event, range)| match event {
             Event::Start(Tag::Heading {
                 level: HeadingLevel::H1,
@@ -222,7 +274,14 @@ impl Filled {
             _ if is_title => None,
             Event::Html(comment) if comment.starts_with(commands::DECLARATION) => None,
             Event::Start(Tag::Heading { level, .. }) => {
-                let anchor = procedures::anchor(&markdown[range]);
+                let anchor = procedures::anchor(&markdown[range.clone()]);
+                if level == HeadingLevel::H2 {
+                    let text = markdown[range]
+                        .trim_start_matches('#')
+                        .trim()
+                        .replace('`', "");
+                    self.headings.push((anchor.clone(), text));
+                }
                 Some(Event::Html(format!(r#"<{level} id="{anchor}">"#).into()))
             }
             Event::Start(Tag::CodeBlock(_)) | Event::End(TagEnd::CodeBlock) => {

@@ -6,17 +6,18 @@ use std::iter::once;
 use std::sync::Arc;
 
 use gjallarhorn_daemon::api::prometheus::{Series, query};
-use gjallarhorn_daemon::control::house::{House, Verdict};
 use gjallarhorn_daemon::control::overview::{Hold, Host, Open, Overview, PATH, State};
-use gjallarhorn_daemon::names::DEFAULT_SENDER;
+use gjallarhorn_daemon::shared::Shared;
+use gjallarhorn_daemon::text::natural_order;
 use gjallarhorn_engine::{FiringGroup, Severity, Timestamp};
 use gjallarhorn_service::http::{Answer, Route};
 
 use super::Status;
-use super::house::house;
-use crate::facts::muted::{Entry, Listing};
-use crate::facts::{order, problems};
-use crate::{Controls, status};
+use super::judged::Judged;
+use crate::Controls;
+use crate::facts::muted::Entry;
+use crate::facts::{delivery, order, problems};
+use crate::wall::prometheus::{NO_EXPORTER, NO_PROMETHEUS};
 
 /// The jobs are those of the rules.
 const EXPORTERS: &str = r#"{__name__=~"up|gjallarhorn_build_info|gjallarhorn_role_active",job=~".*gjallarhorn-exporter.*"}"#;
@@ -28,11 +29,8 @@ pub(crate) fn route(status: &Arc<Status>) -> Route {
 }
 
 async fn answer(status: Arc<Status>) -> Answer {
-    let controls = &status.controls;
-    let alerts = async { overview(controls, &status.mutes.list().await).await };
-    let (mut overview, house) = tokio::join!(alerts, house(&status));
-    overview.verdict = overview.verdict.max(house.verdict());
-    overview.house = house;
+    let (judged, hosts) = tokio::join!(status.judged(), hosts(&status.controls));
+    let overview = overview(&status.controls.shared, judged, hosts);
 
     match serde_json::to_string_pretty(&overview) {
         Ok(body) => Answer::of(200, "application/json", status.secrets.scrub(&body) + "\n"),
@@ -40,15 +38,16 @@ async fn answer(status: Arc<Status>) -> Answer {
     }
 }
 
-/// The alerts, the exporters and the router, without the rest of the house.
-pub(crate) async fn overview(controls: &Controls, muted: &Listing) -> Overview {
-    let (hosts, shared) = (hosts(controls).await, &controls.shared);
-    let (now, mut problems) = (shared.clock.now(), status::problems(shared));
+fn overview(shared: &Shared, judged: Judged, hosts: Result<Vec<Host>, String>) -> Overview {
+    let Judged {
+        overall,
+        muted,
+        delivery: mut problems,
+        house,
+        ..
+    } = judged;
     let hosts = hosts.map_err(|why| problems.push(why)).unwrap_or_default();
-    problems.extend(muted.problem.clone());
-    let with_rules = shared.engine().policy().expect_rules.clone();
-    let default_has_rules = with_rules.iter().any(|name| name == DEFAULT_SENDER);
-    let watchdog_age_seconds = shared.arrived().watchdog_age_seconds(default_has_rules);
+    let (now, watchdog_age_seconds) = (shared.clock.now(), delivery::watchdog_age_seconds(shared));
     let groups = shared.engine().firing_groups();
     let troubles = || {
         groups
@@ -57,21 +56,12 @@ pub(crate) async fn overview(controls: &Controls, muted: &Listing) -> Overview {
     };
     let sees_all =
         problems.is_empty() && watchdog_age_seconds.is_some() && hosts.iter().all(|host| host.up);
-    let has_unsent = muted.untold().next().is_some();
-    let state = if has_unsent || troubles().any(|group| group.unknown_since.is_none()) {
+    let state = if muted.untold() > 0 || troubles().any(|group| group.unknown_since.is_none()) {
         State::Faulty
     } else if sees_all && troubles().next().is_none() {
         State::Healthy
     } else {
         State::Unknown
-    };
-    let is_critical =
-        |group: &FiringGroup| group.severity == Severity::Critical && group.unknown_since.is_none();
-    let verdict = match state {
-        State::Healthy => Verdict::Healthy,
-        State::Unknown => Verdict::Unknown,
-        State::Faulty if groups.iter().any(is_critical) => Verdict::Critical,
-        State::Faulty => Verdict::Warning,
     };
     let open = |group: FiringGroup| Open {
         hold: group.hold.as_ref().map(Hold::of),
@@ -89,7 +79,9 @@ pub(crate) async fn overview(controls: &Controls, muted: &Listing) -> Overview {
     );
     let waiting = muted.entries.iter().filter(|entry| entry.is_wait());
     Overview {
-        verdict,
+        verdict: overall.verdict,
+        title: overall.title,
+        reason: overall.reason,
         state,
         version,
         hosts,
@@ -99,9 +91,9 @@ pub(crate) async fn overview(controls: &Controls, muted: &Listing) -> Overview {
         arriving: muted.arriving_lines(),
         watchdog_age_seconds,
         problems,
-        target_problems: status::target_problems(shared),
-        heartbeat_problem: status::heartbeat_problem(shared),
-        house: House::default(),
+        target_problems: delivery::target_problems(shared),
+        heartbeat_problem: delivery::heartbeat_problem(shared),
+        house,
     }
 }
 
@@ -121,9 +113,7 @@ fn in_order(mut groups: Vec<FiringGroup>, now: Timestamp) -> Vec<FiringGroup> {
 /// The error is a sentence that says why none is known.
 pub(super) async fn hosts(controls: &Controls) -> Result<Vec<Host>, String> {
     let Some(prometheus) = controls.prometheus.as_ref() else {
-        return Err(
-            "The hosts are not known, because the configuration has no `prometheus`.".into(),
-        );
+        return Err(NO_PROMETHEUS.into());
     };
     let all = query(prometheus.api(), EXPORTERS)
         .await
@@ -133,9 +123,9 @@ pub(super) async fn hosts(controls: &Controls) -> Result<Vec<Host>, String> {
         .filter(|one| one.label("__name__") == "up")
         .map(|up| host(up, &all))
         .collect();
-    hosts.sort();
+    hosts.sort_by_cached_key(|host| (natural_order(&host.name), host.job.clone()));
     if hosts.is_empty() {
-        Err("Prometheus scrapes no exporter.".into())
+        Err(NO_EXPORTER.into())
     } else {
         Ok(hosts)
     }

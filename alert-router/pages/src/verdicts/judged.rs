@@ -64,48 +64,56 @@ impl Judged {
     };
 }
 
-impl Kind {
+/// The query of a kind of thing, and what its values mean.
+pub(crate) trait Queried: Sized {
     /// The name of its query.
-    pub(crate) fn query_name(self) -> String {
+    fn query_name(self) -> String;
+
+    /// Each thing of this kind, as a series with its labels.
+    fn all(self, answer: &Named) -> impl Iterator<Item = (&Series, Judged)>;
+
+    /// Whether an alert is about this kind, although its labels do not show that.
+    fn has_alert(self, name: &str) -> bool;
+}
+
+impl Queried for Kind {
+    fn query_name(self) -> String {
         format!("{self:?} verdict")
     }
 
-    /// Each thing of this kind, as a series with its labels.
-    pub(crate) fn all(self, answer: &Named) -> impl Iterator<Item = (&Series, Judged)> {
+    fn all(self, answer: &Named) -> impl Iterator<Item = (&Series, Judged)> {
         let all = answer.all(&self.query_name()).iter();
-        all.map(move |series| (series, self.judged(&series.value.1)))
+        all.map(move |series| (series, judged(self, &series.value.1)))
     }
 
-    /// Whether an alert is about this kind, although its labels do not show that.
-    pub(crate) fn has_alert(self, name: &str) -> bool {
+    fn has_alert(self, name: &str) -> bool {
         let judge = FILE.kinds.get(&self);
         judge.is_some_and(|judge| judge.named.iter().any(|one| one == name))
     }
+}
 
-    fn judged(self, code: &str) -> Judged {
-        let Some(meaning) = FILE.kinds.get(&self).and_then(|one| one.codes.get(code)) else {
-            return Judged::NO_DATA;
-        };
-        Judged {
-            verdict: meaning.verdict,
-            // The hundreds are those of its alerts.
-            rank: code.parse::<f64>().map_or(0, |code| code as u16 % 100),
-            word: &meaning.word,
-            class: &meaning.mark,
-            of_alert: meaning.of_alert,
-        }
+fn judged(kind: Kind, code: &str) -> Judged {
+    let Some(meaning) = FILE.kinds.get(&kind).and_then(|one| one.codes.get(code)) else {
+        return Judged::NO_DATA;
+    };
+    Judged {
+        verdict: meaning.verdict,
+        // The hundreds are those of its alerts.
+        rank: code.parse::<f64>().map_or(0, |code| code as u16 % 100),
+        word: &meaning.word,
+        class: &meaning.mark,
+        of_alert: meaning.of_alert,
     }
+}
 
-    /// The lowest value of its query that means this, for the answers of a fake Prometheus.
-    #[cfg(test)]
-    pub(crate) fn code(self, verdict: Verdict, word: Option<&str>) -> &'static str {
-        let is_it = |code: &Code| {
-            code.verdict == verdict && word.map_or(!code.of_alert, |it| code.word == it)
-        };
-        let codes = FILE.kinds[&self].codes.iter().filter(|one| is_it(one.1));
-        let lowest = codes.min_by_key(|(code, _)| code.parse::<f64>().unwrap() as u16);
-        lowest.unwrap().0
-    }
+/// The lowest value of its query that means this, for the answers of a fake Prometheus.
+#[cfg(test)]
+pub(crate) fn code(kind: Kind, verdict: Verdict, word: Option<&str>) -> &'static str {
+    let is_it =
+        |code: &Code| code.verdict == verdict && word.map_or(!code.of_alert, |it| code.word == it);
+    let codes = FILE.kinds[&kind].codes.iter().filter(|one| is_it(one.1));
+    let lowest = codes.min_by_key(|(code, _)| code.parse::<f64>().unwrap() as u16);
+    lowest.unwrap().0
 }
 
 /// The queries with their names.
@@ -120,7 +128,8 @@ pub(crate) fn is_proven(answer: &Named) -> bool {
     !answer.all(PROVEN).is_empty()
 }
 
-/// The query for the days until each growing pool is full. It reads five days of samples.
+/// The query for the days until each growing pool is full, and -1 for one that is known not to
+/// grow steadily. It reads five days of samples.
 pub(crate) fn full_in() -> &'static str {
     &FILE.full_in
 }
@@ -132,9 +141,9 @@ mod tests {
     #[test]
     fn each_kind_has_its_query_and_an_unknown_code_is_not_healthy() {
         assert_eq!(FILE.kinds.len(), 9);
-        assert_eq!(Kind::Pool.judged("0").verdict, Verdict::Healthy);
+        assert_eq!(judged(Kind::Pool, "0").verdict, Verdict::Healthy);
         for code in ["NaN", "99", ""] {
-            assert_eq!(Kind::Pool.judged(code), Judged::NO_DATA);
+            assert_eq!(judged(Kind::Pool, code), Judged::NO_DATA);
         }
     }
 }

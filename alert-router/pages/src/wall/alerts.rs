@@ -85,6 +85,10 @@ fn alert((mut labels, fault): (Labels, Fault)) -> Option<Alert> {
     let state = match Severity::of(&labels) {
         _ if !(fault.fires || fault.is_pending || fault.has_no_data) => return None,
         Severity::Info => return None,
+        // As in the verdicts: one failed attempt keeps it pending for ten minutes.
+        _ if !fault.fires && label(&labels, "alertname") == "AlertmanagerNotSending" => {
+            return None;
+        }
         _ if fault.has_no_data => State::Unknown,
         Severity::Critical if fault.fires => State::Critical,
         _ => State::Warning,

@@ -9,6 +9,7 @@ use gjallarhorn_engine::Labels;
 use super::named::{self, Named};
 use super::tile::{Kind, Tile, label};
 use super::words;
+use crate::verdicts::judged::Queried as _;
 use crate::verdicts::{self, judged::Judged};
 
 /// The numbers of a disk.
@@ -16,7 +17,7 @@ const NUMBERS: [(&str, &str); 4] = [
     // Not the sum: pending and uncorrectable sectors are mostly the same ones.
     (
         "sectors",
-        "max by (instance, serial) (smart_disk_errors{kind=~\"reallocated|pending|uncorrectable|media\"})",
+        "max by (job, instance, serial) (smart_disk_errors{kind=~\"reallocated|pending|uncorrectable|media\"})",
     ),
     ("celsius", "smart_disk_temperature_celsius"),
     ("wear", "smart_disk_wear_ratio"),
@@ -48,7 +49,7 @@ pub(super) fn queries() -> impl Iterator<Item = (String, String)> {
         ("spare", spare),
         ("smart", smart.into()),
     ];
-    let numbers = NUMBERS.map(|(name, query)| (name, query.to_owned()));
+    let numbers = NUMBERS.map(|(name, query)| (name, named::fresh(query)));
     let all = lists.into_iter().chain(numbers);
     all.map(|(name, query)| (name.to_owned(), query))
 }

@@ -17,7 +17,8 @@ pub(crate) enum Figure {
     Tolerated,
     /// The used part of a pool, 0 to 1.
     Used,
-    /// The days until a growing pool is full; 365 for a year or more.
+    /// The days until a growing pool is full; 365 for a year or more, and -1 for a pool that does
+    /// not grow steadily.
     FullIn,
     /// Has the last state of a pool that was not ONLINE then, in the label `state`.
     LastState,
@@ -255,6 +256,9 @@ impl Figures {
     /// The days until a pool is full. One without numbers has no forecast.
     pub(crate) fn full_in(&self, pool: &Tile) -> Option<u16> {
         self.number(pool, Figure::Used)?;
-        self.number(pool, Figure::FullIn).map(|days| days as u16)
+        let days = self
+            .number(pool, Figure::FullIn)
+            .filter(|days| *days >= 0.0)?;
+        Some(days as u16)
     }
 }

@@ -35,8 +35,9 @@ use gjallarhorn_daemon::time::formatted;
 use gjallarhorn_engine::Timestamp;
 use gjallarhorn_service::http::Route;
 
-use crate::facts::muted::Mutes;
-use crate::{frame, status};
+use crate::facts::delivery;
+use crate::facts::muted::{Listing, Mutes};
+use crate::frame;
 use prometheus::{Numbers, Prometheus};
 use view::View;
 
@@ -74,15 +75,10 @@ pub(crate) fn route(
     Route::get("/wall", move |request| {
         let (shared, secrets, prometheus, mutes) = parts.clone();
         async move {
-            let numbers = async {
-                match &*prometheus {
-                    Some(prometheus) => prometheus.everything().await,
-                    None => (Numbers::default(), Arc::default()),
-                }
-            };
+            let numbers = prometheus::numbers(prometheus.as_ref().as_ref());
             let ((numbers, details), muted) = tokio::join!(numbers, mutes.list());
             let opened = request.head.query("tile");
-            let part = view::render(look(&shared, numbers), &details, &muted, opened);
+            let part = view::render(look(&shared, numbers, &muted), &details, &muted, opened);
             let part = secrets.scrub(&part) + &zone(shared.clock.now());
             let html = if request.head.query("part").is_some() {
                 part
@@ -94,8 +90,8 @@ pub(crate) fn route(
     })
 }
 
-fn look(shared: &Shared, numbers: Numbers) -> View {
-    let delivery = status::problems(shared);
+fn look(shared: &Shared, numbers: Numbers, muted: &Listing) -> View {
+    let delivery = delivery::problems(shared, muted);
     let engine = shared.engine();
     let (mut alerts, now) = (engine.firing_groups(), shared.clock.now());
 

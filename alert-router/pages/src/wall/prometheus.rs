@@ -13,7 +13,7 @@ use tokio::task::JoinSet;
 use tokio::time::Instant;
 
 use super::figures::FULL_IN;
-use super::tiles::{self, Details, Tile};
+use super::tiles::{self, Details, Kind, Tile};
 use crate::verdicts::judged;
 
 /// How long an answer is shown before Prometheus is asked again.
@@ -28,6 +28,22 @@ const MOST_POOLS: usize = 1000;
 /// The alert Watchdog always fires, so without it no other alert can be there.
 const NO_RULES: &str =
     "Prometheus has just started, or the alert rules are not loaded or cannot fire.";
+
+pub(crate) const NO_EXPORTER: &str = "Prometheus scrapes no exporter.";
+pub(crate) const NO_PROMETHEUS: &str =
+    "The hosts are not known, because the configuration has no `prometheus`.";
+
+/// [`Prometheus::everything`], also for a configuration without that server.
+pub(crate) async fn numbers(prometheus: Option<&Prometheus>) -> (Numbers, Arc<Details>) {
+    if let Some(prometheus) = prometheus {
+        return prometheus.everything().await;
+    }
+    let numbers = Numbers {
+        tiles: Vec::new(),
+        problem: Some(NO_PROMETHEUS.to_owned()),
+    };
+    (numbers, Arc::default())
+}
 
 /// What Prometheus said last.
 #[derive(Clone, Debug, Default)]
@@ -110,7 +126,12 @@ impl Prometheus {
             Ok(mut responses) => {
                 responses.splice(..0, last.forecast.clone().map(|(_, series)| series));
                 let (tiles, details) = tiles::read(responses);
-                let problem = (!details.has_rules).then(|| NO_RULES.to_owned());
+                let mut problem = None;
+                if !details.has_rules {
+                    problem = Some(NO_RULES.to_owned());
+                } else if tiles.iter().all(|tile| tile.kind != Kind::Host) {
+                    problem = Some(NO_EXPORTER.to_owned());
+                }
                 (tiles, details, problem)
             }
             Err(reason) => (

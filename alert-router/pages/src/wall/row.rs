@@ -22,6 +22,8 @@ pub(super) struct Row {
     pub(super) state: State,
     pub(super) name: String,
     pub(super) host: String,
+    /// Another tile has the same name, so its host is never left out.
+    pub(super) needs_host: bool,
     /// Its main number, beside the name.
     pub(super) value: String,
     /// The numbers of a host, in the columns of `basics::COLUMNS`.
@@ -44,6 +46,7 @@ impl Row {
             state,
             name: name(place.0),
             host: name(place.1),
+            needs_host: false,
             value: String::new(),
             cells: Vec::new(),
             bar: None,

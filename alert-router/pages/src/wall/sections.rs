@@ -3,6 +3,8 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
+use gjallarhorn_daemon::text::natural_order;
+
 use super::row::Row;
 use super::tile::{Kind, Tile};
 
@@ -48,12 +50,12 @@ impl Section {
     }
 }
 
-/// The length puts pi-2 before pi-10.
 fn place(tile: &Tile) -> impl Ord {
-    let stem = tile
-        .name
-        .trim_end_matches(|letter: char| letter.is_ascii_digit());
-    (tile.kind, stem, tile.name.len(), &tile.name, &tile.host)
+    (
+        tile.kind,
+        natural_order(&tile.name),
+        natural_order(&tile.host),
+    )
 }
 
 /// The list of the section with this class.
@@ -84,8 +86,12 @@ pub(super) fn columns(mut tiles: Vec<(&Tile, Row)>, all: &[Tile]) -> Vec<Vec<Sec
         let mut column = Vec::new();
         for (class, title, kinds) in layout {
             let own = tiles.iter().filter(|(tile, _)| kinds.contains(&tile.kind));
-            let rows: Vec<Row> = own.map(|(_, row)| row.clone()).collect();
+            let mut rows: Vec<Row> = own.map(|(_, row)| row.clone()).collect();
             let has_hosts = has_hosts(kinds, &rows);
+            let names = Vec::from_iter(rows.iter().map(|row| row.name.clone()));
+            for row in &mut rows {
+                row.needs_host = names.iter().filter(|name| **name == row.name).count() > 1;
+            }
             let count = all.iter().filter(|tile| kinds.contains(&tile.kind)).count();
             if count > 0 {
                 column.push(Section {

@@ -9,6 +9,7 @@ use super::named::{self, Named, fresh};
 use super::tile::{Alert, State, label};
 use super::words::{self, counted, seconds, share};
 use crate::verdicts::judged::Judged;
+use crate::verdicts::judged::Queried as _;
 use crate::verdicts::{Kind, Verdict};
 
 /// The layers of the network from the inside out, and what a person calls them.
@@ -153,7 +154,7 @@ impl Supply {
     fn network(&self) -> Option<Service> {
         // Of several that fail, the innermost is the cause.
         let all = self.subjects.iter().filter(|one| one.0 != Kind::Ups);
-        let (_, worst, judged) = all.rev().max_by_key(|(.., judged)| judged.verdict)?;
+        let (kind, worst, judged) = all.rev().max_by_key(|(.., judged)| judged.verdict)?;
 
         // Websites of the house show nothing about the internet.
         let sites = self.of_kind(Kind::Website).count() as f64;
@@ -171,7 +172,20 @@ impl Supply {
         let probed: Vec<&Series> = self.probes("web").chain(self.probes("tcp")).collect();
         let up = probed.iter().filter(|one| named::value(one) > Some(0.0));
         let value = (!probed.is_empty()).then(|| format!("{} of {count} up", up.count()));
-        let trouble = format!("{}: {}", words::name(worst), judged.word);
+        let alike = self
+            .of_kind(*kind)
+            .filter(|(_, one)| one.word == judged.word);
+        let trouble = match alike.count() {
+            count @ 2.. if *kind == Kind::Website => {
+                format!(
+                    "{} and {} more: {}",
+                    words::name(worst),
+                    count - 1,
+                    judged.word
+                )
+            }
+            _ => format!("{}: {}", words::name(worst), judged.word),
+        };
         Some(Service {
             name,
             ups: None,

@@ -14,6 +14,7 @@ use super::supply::{self, Service, Supply};
 use super::tile::Places;
 pub(crate) use super::tile::{Alert, Kind, State, Tile};
 use crate::facts::read_back::{self, Share};
+use crate::verdicts::judged::Queried as _;
 use crate::verdicts::{self, judged};
 pub(crate) use gjallarhorn_daemon::api::prometheus::Series;
 

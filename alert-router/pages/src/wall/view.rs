@@ -13,12 +13,13 @@ use super::sections::{self, List, Section};
 use super::sheet::Sheet;
 use super::supply::Service;
 use super::tiles::{Details, Kind, State, Tile};
-use super::words::name as short;
 use crate::facts::muted::{Entry, Listing};
 use crate::facts::order;
 use crate::facts::problems::{Problem, facts_about, page_path, problems, without_mark};
 use crate::mute::close;
 use crate::runbooks;
+use crate::verdicts::house::house;
+use crate::verdicts::overall::{Overall, Seen};
 
 /// The most alerts on the page.
 pub(super) const SHOWN: usize = 50;
@@ -64,6 +65,8 @@ struct Part {
     list: Option<List>,
     state: State,
     title: String,
+    /// The reason of the title, unless the band or a note has it.
+    reason: Option<String>,
 }
 
 /// Renders the page. `opened` is the id of a tile, or the class of a section.
@@ -73,7 +76,6 @@ pub(super) fn render(
     muted: &Listing,
     opened: Option<&str>,
 ) -> String {
-    view.delivery.extend(muted.problem.clone());
     let groups = std::mem::take(&mut view.alerts);
     let has_problems = groups.iter().any(|group| group.severity > Severity::Info);
     // The router's own line says more about such an alert.
@@ -97,7 +99,24 @@ pub(super) fn render(
     let columns = sections::columns(rows, &view.tiles);
     let row = |tile: &Tile| Row::of(tile, details, reasons.short(&tile.alerts));
     let list = opened.and_then(|class| sections::list(class, &view.tiles, row));
-    let (state, title) = title(&view, &supply, &problems, muted);
+    let overall = Overall::of(Seen {
+        problems: &problems,
+        muted,
+        delivery: &view.delivery,
+        house: &house(&view.tiles, details, view.numbers.clone()),
+        tiles: &view.tiles,
+    });
+    let reason = overall.reason.filter(|reason| {
+        let is_noted = view
+            .delivery
+            .iter()
+            .chain(&view.numbers)
+            .any(|note| note == reason);
+        let has_band = problems
+            .first()
+            .is_some_and(|band| band.cause.line.contains(reason));
+        !is_noted && !has_band
+    });
     let entries = muted.entries.iter();
     let listed = entries.filter(|entry| !entry.is_wait());
     Part {
@@ -109,8 +128,9 @@ pub(super) fn render(
         supply,
         sheet,
         list,
-        state,
-        title,
+        state: overall.verdict.into(),
+        title: overall.title,
+        reason,
     }
     .to_string()
 }
@@ -167,54 +187,6 @@ fn state(alert: &FiringGroup) -> State {
         _ if alert.unknown_since.is_some() => State::Unknown,
         Severity::Critical => State::Critical,
         _ => State::Warning,
-    }
-}
-
-/// The title says the worst thing. The page is green only if everything is known.
-fn title(view: &View, supply: &[Row], problems: &[Problem], muted: &Listing) -> (State, String) {
-    let count = |state: State| {
-        problems
-            .iter()
-            .filter(|problem| self::state(&problem.cause) == state)
-            .count()
-    };
-    let counted =
-        [State::Critical, State::Warning, State::Unknown].map(|state| (state, count(state)));
-    let words = |(state, count): &(State, usize)| match (state, count) {
-        (_, 0) => None,
-        (State::Warning, 2..) => Some(format!("{count} warnings")),
-        _ => Some(format!("{count} {}", state.word())),
-    };
-    if let Some((worst, _)) = counted.iter().find(|(_, count)| *count > 0) {
-        return (
-            *worst,
-            counted
-                .iter()
-                .filter_map(words)
-                .collect::<Vec<_>>()
-                .join(", "),
-        );
-    }
-    let tiles = view.tiles.iter().map(|tile| (tile.state, &tile.name));
-    let mut bad = Vec::from_iter(tiles.chain(supply.iter().map(|row| (row.state, &row.name))));
-    let is_unknown = bad.iter().any(|(state, _)| *state == State::Unknown);
-    bad.retain(|(state, _)| *state > State::Unknown);
-    bad.sort_by_key(|(state, _)| Reverse(*state));
-    let unsent = muted.unsent().max();
-    match bad.as_slice() {
-        [(state, name)] => (*state, format!("Look at {}", short(name))),
-        [(state, name), others @ ..] => (
-            *state,
-            format!("Look at {} and {} more", short(name), others.len()),
-        ),
-        [] if unsent == Some(Severity::Critical) => (State::Critical, "A muted alert fires".into()),
-        [] if unsent.is_some() => (State::Warning, "A muted alert fires".into()),
-        [] if muted.untold().next().is_some() => (State::Warning, "A new alert is coming".into()),
-        [] if !view.delivery.is_empty() => (State::Unknown, "Alerts may be missing".into()),
-        [] if view.numbers.is_some() || is_unknown => {
-            (State::Unknown, "Not everything is known".into())
-        }
-        [] => (State::Ok, "All is well".into()),
     }
 }
 

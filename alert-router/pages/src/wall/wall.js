@@ -99,9 +99,12 @@ async function load(isNew) {
     if (!response.ok || asked !== tile) return;
     const version = () => now.querySelector("main").dataset.version;
     const old = version();
-    show(html, isNew);
     answered = performance.now();
     answeredAt = new Date();
+    // While the page says that the router is lost, it hides what has to be measured.
+    document.body.classList.remove("lost");
+    show(html, isNew);
+    tick();
     if (version() !== old) location.reload();
   } catch { /* The next one may succeed; tick() says if none does. */ }
 }
@@ -121,8 +124,10 @@ addEventListener("click", event => {
   const near = selector => event.target.closest(selector);
   if (sheet() && performance.now() - openedAt < 500 && !near("header .tap")) return event.preventDefault();
   const link = sheet() && !near("aside") ? null : near(".count") ?? near(".tile")?.querySelector("a");
-  if (near("a[href^='/']") || !(link || sheet())) return;
+  const page = near("a[href^='/']");
+  if (!(page || link || sheet()) || event.ctrlKey || event.metaKey) return;
   event.preventDefault();
+  if (page) return openIfThere(page, page);
   if (!link) return closeTile();
   touched = performance.now();
   tile = new URLSearchParams(link.search).get("tile");

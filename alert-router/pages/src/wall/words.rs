@@ -6,8 +6,11 @@ use gjallarhorn_daemon::time::span;
 /// The most characters of a name.
 pub(super) const LONGEST_NAME: usize = 40;
 
-/// The value of a label, fit for the page.
-pub(super) fn name(text: &str) -> String {
+/// The value of a label, fit for the page. One that is cut ends with `…`.
+pub(crate) fn name(text: &str) -> String {
+    if text.chars().count() > LONGEST_NAME {
+        return printable(text, LONGEST_NAME - 1) + "…";
+    }
     printable(text, LONGEST_NAME)
 }
 

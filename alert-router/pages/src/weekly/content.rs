@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use gjallarhorn_daemon::control::overview::Overview;
+use gjallarhorn_daemon::control::house::Verdict;
 use gjallarhorn_daemon::ledger::episodes;
 use gjallarhorn_daemon::ledger::reader::LedgerReader;
 use gjallarhorn_daemon::shared::Shared;
@@ -14,8 +14,8 @@ use gjallarhorn_engine::{Labels, Report, Severity, Timestamp};
 use super::numbers::{NO_DATA, Numbers};
 use crate::Controls;
 use crate::facts::muted::{Listing, Mutes};
-use crate::facts::problems::{Problem, facts_about, page_path, problems, without_advice};
-use crate::status::overview::overview;
+use crate::facts::problems::{Problem, facts_about, page_path, without_advice};
+use crate::status::judged::Judged;
 
 const WEEK_MS: i64 = 7 * 24 * 3600 * 1000;
 /// The most episodes that are counted.
@@ -26,10 +26,16 @@ const LONG_GAP: Duration = Duration::from_secs(3600);
 /// The report about the last seven days.
 pub(super) async fn report(controls: &Controls, ledger: &LedgerReader, mutes: &Mutes) -> Report {
     let (shared, now) = (&controls.shared, controls.shared.clock.now());
-    let muted = mutes.list().await;
-    let mut gaps = gaps(overview(controls, &muted).await);
+    let Judged {
+        overall,
+        problems: open,
+        muted,
+        delivery: mut gaps,
+        house,
+    } = Judged::now(controls, mutes).await;
+    gaps.extend(house.subjects_problem.clone());
     let numbers = match controls.prometheus.as_ref() {
-        Some(prometheus) => Numbers::ask(prometheus).await,
+        Some(prometheus) => Numbers::ask(prometheus, &house).await,
         None => Ok(Numbers::default()),
     };
     let numbers = match numbers {
@@ -50,28 +56,28 @@ pub(super) async fn report(controls: &Controls, ledger: &LedgerReader, mutes: &M
             let line = |one: episodes::Episode| (one.severity.unwrap_or_default(), one.text);
             Vec::from_iter(week.into_iter().map(line))
         });
-    let open = problems(shared.engine().firing_groups());
+    // A journal that cannot be written lacks the newest episodes.
+    let rang = rang.filter(|_| shared.journal().failing.is_none());
     // Without Alertmanager, only Prometheus knows of an alert that was silenced before it fired.
     let mut in_prometheus = Vec::new();
     if !mutes.asks_alertmanager() {
         in_prometheus = unsent(shared, &numbers.firing);
     }
-    let mut unsent: Vec<Severity> = muted.untold().collect();
-    unsent.extend(in_prometheus.iter().map(|_| Severity::Warning));
     let unwatched = shared.engine().unwatched(Timestamp(now.0 - WEEK_MS), now);
 
-    let seen = open.iter().filter(|problem| !problem.is_unknown());
-    let worst = seen
-        .map(|problem| problem.cause.severity)
-        .chain(unsent.iter().copied())
-        .max();
+    let worst = match overall.verdict {
+        Verdict::Critical => Some(Severity::Critical),
+        Verdict::Warning => Some(Severity::Warning),
+        Verdict::Unknown | Verdict::Healthy => None,
+    };
     let sees_all = gaps.is_empty()
+        && overall.verdict != Verdict::Unknown
         && unwatched < LONG_GAP
         && !numbers.lacks_data
         && rang.is_some()
         && !open.iter().any(Problem::is_unknown);
     let mut line = line(
-        open.len() + unsent.len(),
+        open.len() + muted.untold() + in_prometheus.len(),
         rang.as_ref().map(Vec::len),
         sees_all,
         unwatched,
@@ -79,9 +85,19 @@ pub(super) async fn report(controls: &Controls, ledger: &LedgerReader, mutes: &M
     if numbers.faults > 0 {
         line = format!("{line}, {} to look at", numbers.faults);
     }
-    let is_proven = sees_all && numbers.faults == 0;
+    let is_proven = sees_all && in_prometheus.is_empty();
+    let verdict = match &overall.reason {
+        Some(reason) => format!("{}: {reason}", overall.title),
+        None => overall.title,
+    };
     let [from, to] = [now.0 - WEEK_MS, now.0].map(|at| formatted(at, "%-d %b"));
-    let mut report = Report::new(&line, worst, is_proven, &format!("{from} to {to}"));
+    let mut report = Report::new(
+        &line,
+        &verdict,
+        worst,
+        is_proven,
+        &format!("{from} to {to}"),
+    );
 
     if !unwatched.is_zero() {
         let time = ago(unwatched);
@@ -130,16 +146,13 @@ fn open_and_muted(open: &[Problem], muted: Listing, now: Timestamp) -> (Vec<Stri
 fn add_numbers(report: &mut Report, numbers: Numbers) {
     report.add("Without an alert", &numbers.others);
     report.add("Changes", &numbers.changes);
-    for (heading, mut lines) in [
-        ("Pools", numbers.pools),
-        ("Backups", numbers.backups),
-        ("Hottest Pi", numbers.hottest),
-    ] {
+    for (heading, mut lines) in [("Pools", numbers.pools), ("Backups", numbers.backups)] {
         if lines.is_empty() {
             lines.push(NO_DATA.to_owned());
         }
         report.add(heading, &lines);
     }
+    report.add("Hottest Pi", &numbers.hottest);
 }
 
 /// `Weekly report: 2 open, 5 rang, some data is missing`.
@@ -162,24 +175,6 @@ fn line(open: usize, rang: Option<usize>, sees_all: bool, unwatched: Duration) -
         "data is missing, ".to_owned()
     };
     format!("Weekly report: {missing}{} open{rang}", count(open))
-}
-
-/// Why a fault might not be seen.
-fn gaps(overview: Overview) -> Vec<String> {
-    let mut gaps = overview.problems;
-    if gaps.is_empty() && overview.watchdog_age_seconds.is_none() {
-        gaps.push("No Watchdog alert has arrived.".to_owned());
-    }
-    gaps.extend(
-        overview
-            .hosts
-            .iter()
-            .filter(|host| !host.up)
-            .map(|host| format!("{}: {NO_DATA}", host.name)),
-    );
-    // A host may have several exporters.
-    gaps.dedup();
-    gaps
 }
 
 /// The rules that fire in Prometheus and not here. The router never gets an alert that was silenced

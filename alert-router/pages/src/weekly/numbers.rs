@@ -4,13 +4,13 @@
 use std::time::Duration;
 
 use gjallarhorn_daemon::api::prometheus::{Series, query};
+use gjallarhorn_daemon::control::house::{House, Subject};
 use gjallarhorn_daemon::names::without_port;
 use gjallarhorn_daemon::time::ago;
 use gjallarhorn_engine::Labels;
 
 use crate::facts::changes::{self, Change};
 use crate::facts::read_back::Share;
-use crate::verdicts::house::{House, Subject};
 use crate::verdicts::{self, Verdict};
 use crate::wall::figures::{Figure, Figures};
 use crate::wall::prometheus::Prometheus;
@@ -47,7 +47,7 @@ pub(super) struct Numbers {
 
 impl Numbers {
     /// The error says in a few words why a query has failed.
-    pub(super) async fn ask(prometheus: &Prometheus) -> Result<Numbers, String> {
+    pub(super) async fn ask(prometheus: &Prometheus, house: &House) -> Result<Numbers, String> {
         let api = prometheus.api();
         let (before, errors, hottest, firing, changes) = tokio::try_join!(
             query(api, FULL_BEFORE),
@@ -71,8 +71,7 @@ impl Numbers {
             details.shares.iter().map(share),
         );
 
-        let house = House::of(tiles, &details, numbers.problem.clone());
-        let mut untold = house.subjects;
+        let mut untold = house.subjects.clone();
         untold.retain(|one| one.verdict > Verdict::Healthy && one.alerts.is_empty());
         let is_unknown = |one: &&Subject| one.verdict == Verdict::Unknown;
         let unknown = untold.iter().filter(is_unknown).count();
@@ -80,13 +79,9 @@ impl Numbers {
         Ok(Numbers {
             pools,
             backups,
-            lacks_data: unknown > 0 || house.problem.is_some(),
+            lacks_data: unknown > 0,
             faults: untold.len() - unknown,
-            others: house
-                .problem
-                .into_iter()
-                .chain(untold.iter().filter_map(other))
-                .collect(),
+            others: untold.iter().filter_map(other).collect(),
             changes: changes.iter().map(Change::line).collect(),
             hottest: hottest.iter().filter_map(temperature).collect(),
             firing: firing.into_iter().map(|series| series.metric).collect(),

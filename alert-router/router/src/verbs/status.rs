@@ -7,9 +7,9 @@ use std::time::Duration;
 use anyhow::{Context as _, Result};
 use gjallarhorn_client::Method;
 use gjallarhorn_daemon::clock::Clock;
-use gjallarhorn_daemon::control::answers::Answer;
+use gjallarhorn_daemon::control::answers::{Answer, Length};
 use gjallarhorn_daemon::control::house::Verdict;
-use gjallarhorn_daemon::control::overview::{Host, Open, Overview, PATH, State};
+use gjallarhorn_daemon::control::overview::{Host, Open, Overview, PATH};
 use gjallarhorn_daemon::time::ago;
 use gjallarhorn_install::flags::Options;
 use gjallarhorn_install::outcome::{FAILED, WRONG, read_config, report};
@@ -53,14 +53,7 @@ pub(super) fn schema() -> ExitCode {
 
 fn text(overview: &Overview) -> String {
     let age = |seconds| ago(Duration::from_secs(seconds));
-    let title = match overview.state {
-        State::Faulty => "Something is wrong",
-        State::Unknown if overview.verdict < Verdict::Warning => {
-            "No fault is seen, but not everything is known"
-        }
-        State::Unknown if !overview.open.is_empty() => "Something is wrong",
-        _ => overview.house.headline().unwrap_or("Nothing is wrong"),
-    };
+    let title = harmless(&overview.title);
     // Each host of several that went away together has an alert with the same line.
     let mut lines = BTreeSet::new();
     let open = overview.open.iter();
@@ -92,10 +85,20 @@ fn text(overview: &Overview) -> String {
     let of_subjects = overview.house.subjects_problem.clone();
     let of_subjects = of_subjects.filter(|problem| !problems.contains(problem));
     // These come first, because all that follows may be old or incomplete.
-    let problems = problems.iter().chain(&of_subjects);
+    let problems = Vec::from_iter(problems.iter().chain(&of_subjects));
+    let reason = overview.reason.iter().filter(|reason| {
+        let is_open = overview.open.iter().any(|open| open.line.contains(*reason));
+        !is_open && !problems.contains(reason)
+    });
+    let problems = reason.chain(problems.iter().copied());
     let problems: String = problems.map(|problem| harmless(problem) + "\n").collect();
     let router = section(&format!("Router {}", overview.version), [chain].into_iter());
-    let answers: String = overview.house.answers().into_iter().map(answer).collect();
+    let answers: String = overview
+        .house
+        .answers(Length::Whole)
+        .into_iter()
+        .map(answer)
+        .collect();
     format!(
         "{title}.\n{problems}{}{}{answers}{}{router}",
         section("Open", open.chain(overview.arriving.clone())),
@@ -149,7 +152,9 @@ fn listed<'a>(words: impl Iterator<Item = &'a String>) -> String {
 
 /// Labels must not control the terminal.
 fn harmless(line: &str) -> String {
-    line.replace(char::is_control, " ").trim_end().to_owned()
+    line.replace(gjallarhorn_text::controls_display, " ")
+        .trim_end()
+        .to_owned()
 }
 
 /// Nothing without lines.

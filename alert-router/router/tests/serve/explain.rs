@@ -355,20 +355,21 @@ fn an_alert_that_fired_only_in_prometheus_is_told_with_its_times() {
     let now = jiff::Timestamp::now().as_second();
     let fired = move |pool: &str, minutes_ago: &[i64]| {
         let mut series = with_label(series("", "PoolWorn", pool, "1"), "alertstate", "firing");
-        let values = minutes_ago.iter().map(|ago| json!([now - ago * 60, "1"]));
+        let values = minutes_ago.iter().map(|ago| now - ago * 60);
+        let values = values.map(|at| json!([at, at.to_string()]));
         series["values"] = values.collect();
         series
     };
     let prometheus = scrapes::serving(move |head| {
         let all = [("tank", &[90, 89, 87, 30, 29][..]), ("usb", &[30, 29])];
         let result = match head {
-            _ if head.contains("timestamp") => Vec::new(),
-            _ if head.contains("max_over_time") => {
+            _ if head.contains("min_over_time") || head.contains("max_over_time") => {
                 let asked = all
                     .iter()
                     .filter(|(pool, _)| head.contains("1d") || head.contains(pool));
                 asked.map(|(pool, minutes)| fired(pool, minutes)).collect()
             }
+            _ if head.contains("timestamp") => Vec::new(),
             _ => vec![
                 json!({"metric": {"alertname": "Watchdog", "alertstate": "firing"}, "value": [1, "1"]}),
             ],
@@ -387,7 +388,7 @@ fn an_alert_that_fired_only_in_prometheus_is_told_with_its_times() {
     let lines = Vec::from_iter(text.lines().filter(|line| line.contains("pool tank")));
     assert_eq!(lines.len(), 2, "{text}");
     let clock = |ago: i64| gjallarhorn_daemon::time::formatted((now - ago * 60) * 1000, "%H:%M");
-    for (line, (from, until)) in lines.iter().zip([(31, 29), (91, 87)]) {
+    for (line, (from, until)) in lines.iter().zip([(30, 29), (90, 87)]) {
         assert!(
             line.contains(&format!("{} to ", clock(from))) && line.ends_with(&clock(until)),
             "{text}"
@@ -440,8 +441,8 @@ fn each_ups_of_a_message_is_found_and_named_after_its_end() {
     tell(["firing", "firing"]);
     router.until("/history", "also rack");
     tell(["firing", "resolved"]);
-    router.until("/history", "desk: power cut\n");
     until("  rack: power cut (over)\n");
+    router.until("/history", "desk: power cut, also rack");
     tell(["resolved", "resolved"]);
     until("  rack: MainsLost ended\n");
 }

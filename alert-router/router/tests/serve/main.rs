@@ -220,7 +220,7 @@ fn an_alert_is_told_and_explained_and_survives_a_crash() {
     router.until("/v1/ledger?since=0", r#""source":"other""#);
     let page = router.ask("GET", "/", "").1;
     assert!(
-        page.contains("2 things are wrong") && page.contains("🔴 odin: Tank is gone"),
+        page.contains("2 critical") && page.contains("🔴 odin: Tank is gone"),
         "{page}"
     );
 }
@@ -557,7 +557,9 @@ fn runbooks_are_served_and_messages_lead_there() {
     ));
     let (status, page) = router.ask("GET", "/runbooks/HaNotEnabled", "");
     assert!(
-        status == 200 && page.contains("<td>") && page.contains("href=\"/runbooks/QuorumLost\""),
+        status == 200
+            && page.contains("<td data-name=")
+            && page.contains("href=\"/runbooks/QuorumLost\""),
         "{page}"
     );
     assert_eq!(router.ask("GET", "/runbooks/../router.yaml", "").0, 404);

@@ -51,7 +51,7 @@ fn a_refused_token_is_told_once_and_ends_when_the_sender_is_accepted() {
         200
     );
     router.until("/preview", "✅ alertmanager: its token is accepted");
-    router.until("/", "Nothing is wrong");
+    router.until("/", "its token is refused (over after ");
     router.end();
     router.start();
     assert!(

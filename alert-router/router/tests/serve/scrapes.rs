@@ -73,7 +73,7 @@ fn an_alert_whose_target_is_down_stays_open_also_over_a_crash() {
             200
         );
     }
-    router.until("/", "One thing is wrong");
+    router.until("/", "1 critical");
     // The page shows an event while it is written. A later webhook is answered after its commit.
     let later = router.ask_with("POST", "/v1/alertmanager", TOKEN, &webhook("Tank"));
     assert_eq!(later.0, 200);

@@ -156,13 +156,19 @@ fn a_new_alert_is_not_muted_and_one_that_stays_unsent_is() {
         let line = format!("odin: Tank is gone ({why})");
         router.until("/", &line);
         let page = router.ask("GET", "/", "").1;
-        assert!(page.contains("One thing is wrong"), "{page}");
+        assert!(
+            page.contains(if is_muted {
+                "A muted alert fires"
+            } else {
+                "A new alert is coming"
+            }),
+            "{page}"
+        );
         assert_eq!(page.contains("<h2>Muted"), is_muted, "{page}");
         let (_, text) = router.command(&["status"]);
         let heading = if is_muted { "Muted" } else { "Open" };
         assert!(
-            text.starts_with("Something is wrong.\n")
-                && text.contains(&format!("\n\n{heading}\n  {line}")),
+            text.starts_with("A ") && text.contains(&format!("\n\n{heading}\n  {line}")),
             "{text}"
         );
     }
@@ -235,7 +241,7 @@ fn what_the_router_cannot_see_follows_the_title() {
     let router = Router::with_token(&broken);
     post(&router, "Tank");
     let (_, text) = router.command(&["status"]);
-    let beginning = "Something is wrong.\nPrometheus cannot be reached";
+    let beginning = "1 critical.\nNo Watchdog alert has arrived.\nPrometheus cannot be reached";
     assert!(text.starts_with(beginning), "{text}");
 }
 
@@ -249,23 +255,42 @@ fn an_age_stands_apart_from_the_line() {
 }
 
 #[test]
-fn the_title_says_that_messages_get_through_only_while_the_page_shows_it() {
+fn each_screen_has_the_same_title_and_reason() {
     let router = Router::with_token("");
-    post(&router, "Watchdog");
-    router.until("/", "not tried yet");
-    router.until("/", ">Nothing is wrong</h1>");
+    for (alert, verdict, title, reason) in [
+        (
+            None,
+            "unknown",
+            "Alerts may be missing",
+            "No webhook has arrived",
+        ),
+        (
+            Some("Watchdog"),
+            "unknown",
+            "Not everything is known",
+            "has no `prometheus`",
+        ),
+        (Some("Tank"), "critical", "1 critical", "odin: Tank is gone"),
+    ] {
+        alert.into_iter().for_each(|name| post(&router, name));
+        let json = status(&router);
+        assert_eq!([&json["verdict"], &json["title"]], [verdict, title]);
 
-    // Without a Watchdog alert, an alert ends at once.
+        let pages = ["/", "/wall"].map(|path| router.ask("GET", path, "").1);
+        let text = router.command(&["status"]).1;
+        assert!(text.starts_with(title), "{text}");
+        for shown in pages.iter().chain([&text, &json.to_string()]) {
+            assert!(shown.contains(title) && shown.contains(reason), "{shown}");
+        }
+    }
+}
+
+#[test]
+fn there_is_no_maintenance_of_the_whole_house() {
     let router = Router::with_token("");
-    post(&router, "Tank");
-    router.until("/", "takes messages");
-    let end = webhook("Tank").replace("firing", "resolved");
-    let (code, ..) = router.ask_with("POST", "/v1/alertmanager", TOKEN, &end);
-    assert_eq!(code, 200);
-    router.until("/", ">Nothing is wrong, and messages get through</h1>");
-    let (code, text) = router.command(&["maintenance", "odin", "2h"]);
-    assert_eq!(code, Some(0), "{text}");
-    router.until("/", ">Nothing is wrong</h1>");
+    let (code, text) = router.command(&["maintenance", "all", "1h"]);
+    assert!(code != Some(0) && text.contains("whole house"), "{text}");
+    assert_eq!(status(&router)["muted"], json!([]));
 }
 
 #[test]
@@ -273,5 +298,5 @@ fn the_title_is_not_green_above_a_sender_that_was_never_heard() {
     let router = Router::with_token("senders: {cluster: {silent_after: 1h}}\n");
     post(&router, "Watchdog");
     router.until("/", "No webhook has arrived from cluster yet.");
-    router.until("/", "\"bad\">Alerts may be missing</h1>");
+    router.until("/", "\"unknown\">Alerts may be missing</h1>");
 }

@@ -40,10 +40,7 @@ fn a_consequence_is_no_problem_of_its_own() {
     let router = Router::with_token("");
     send(&router, "ZfsPoolSuspended", "tank", "fault");
     send(&router, "ZfsDataErrors", "tank", "fault");
-    for (path, title) in [
-        ("/", "One thing is wrong<"),
-        ("/wall?part=1", ">1 critical<"),
-    ] {
+    for (path, title) in [("/", "1 critical<"), ("/wall?part=1", ">1 critical<")] {
         let page = router.ask("GET", path, "").1;
         let (cause, consequences) = page.split_once("Consequences").expect(&page);
         assert!(
@@ -61,7 +58,7 @@ fn a_consequence_is_no_problem_of_its_own() {
     send(&router, "ExporterDown", "", "fault");
     let page = router.ask("GET", "/", "").1;
     let places = [
-        "One thing is wrong<",
+        "1 critical<",
         "has ExporterDown",
         "has ZfsPoolSuspended",
         "has ZfsDataErrors",
@@ -75,7 +72,7 @@ fn an_unknown_alert_is_closed_with_a_button_after_a_login() {
     let router = Router::with_token("login: true\nexternal_url: http://pi.lan\n");
     lose(&router, "usb");
     for (path, title) in [
-        ("/", "\"unknown\">One thing is unknown<"),
+        ("/", "\"unknown\">1 unknown<"),
         ("/wall?part=1", "<span>1 unknown<"),
     ] {
         let page = router.ask("GET", path, "").1;
@@ -137,7 +134,7 @@ fn the_command_closes_only_unknown_alerts_and_only_those_that_are_meant() {
             "{words}: {printed}"
         );
     }
-    assert!(router.ask("GET", "/", "").1.contains("One thing is wrong<"));
+    assert!(router.ask("GET", "/", "").1.contains("1 critical<"));
 }
 
 #[test]

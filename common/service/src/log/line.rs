@@ -95,16 +95,11 @@ impl io::Write for Out {
 fn harmless(line: &str) -> String {
     let mut escaped = String::with_capacity(line.len() + 1);
     for letter in line.chars() {
-        if letter.is_control() || reorders_text(letter) {
+        if gjallarhorn_text::controls_display(letter) {
             let _ = write!(escaped, "\\u{:04x}", u32::from(letter));
         } else {
             escaped.push(letter);
         }
     }
     escaped
-}
-
-/// Line separators and the marks that reorder text (Unicode Bidirectional Algorithm, UAX #9).
-fn reorders_text(letter: char) -> bool {
-    matches!(letter, '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}' | '\u{200e}' | '\u{200f}' | '\u{061c}')
 }

@@ -93,7 +93,7 @@ of both. A variant is one rule of an alert for one case: `name`, `alert`, `templ
 {{- $expr := printf "%s\nand %s" $value $.fill.fired }}
 {{- if ne $one $severity }}
 {{- $expr = printf "%s\nand %s %s\nunless %s %s" $value $.same (get $.firing $one) $.same (get $.firing $severity) }}
-{{- $_ = set $rule.annotations "evidence" (replace ".Labels.format" "(reReplaceAll `^[a-z_]+` `removed` .Labels.format)" $rule.annotations.evidence) }}
+{{- $_ = set $rule.annotations "evidence" (replace ".Labels.format" "(reReplaceAll `^[a-z_]+` `off` .Labels.format)" $rule.annotations.evidence) }}
 {{- else if $.case.on }}
 {{- $expr = printf "%s\nor %s\nand gjallarhorn:alert:lasted%s >= %s" $expr $value $.own $.fill.for_seconds }}
 {{- end }}
@@ -126,7 +126,7 @@ of both. A variant is one rule of an alert for one case: `name`, `alert`, `templ
 {{- with $conditions }}{{ $rules = append $rules (set $rule "expr" (join "\nor\n" .)) }}{{ end }}
 {{- else }}
 {{- if and $switchedOff (eq ($rule.record | default "") "gjallarhorn:alert:state") }}
-{{- $_ := set $rule "expr" (printf "label_replace(0 * (%s) + time(), \"alert_state\", \"removed\", \"\", \"\")\nor on (alertname, severity, alert_id)\n%s"
+{{- $_ := set $rule "expr" (printf "label_replace(0 * (%s) + time(), \"alert_state\", \"off\", \"\", \"\")\nor on (alertname, severity, alert_id)\n%s"
       (join " or " $switchedOff) $rule.expr) }}
 {{- end }}
 {{- $rules = append $rules $rule }}

@@ -165,7 +165,7 @@ spec:
         labels: {}
         record: gjallarhorn:alert:state
       - expr: |
-          0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or on(alertname,severity,alert_id)0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)"}-1 and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|unproven|expired"}[1ms])or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)"}
+          0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or on(alertname,severity,alert_id)0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)"}-1 and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|off|unproven|expired"}[1ms])or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-kubernetes|house-watchers)"}
         labels: {}
         record: gjallarhorn:alert:last_seen
       - expr: vector(time())

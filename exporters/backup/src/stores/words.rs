@@ -11,7 +11,8 @@ const LONGEST: usize = 200;
 /// left out.
 pub(super) fn shortened(text: &str, credentials: Option<&Credentials>) -> String {
     let text = credentials.map_or_else(|| text.to_owned(), |all| all.hidden_in(text));
-    let words = text.split(|letter: char| letter.is_whitespace() || letter.is_control());
+    let words = text
+        .split(|letter: char| letter.is_whitespace() || gjallarhorn_text::controls_display(letter));
     let line = Vec::from_iter(words.filter(|word| !word.is_empty())).join(" ");
     match line.char_indices().nth(LONGEST) {
         Some((end, _)) => format!("{}…", &line[..end]),

@@ -140,6 +140,9 @@ pub(crate) struct SetupFlags {
     /// Also enable gjallarhorn-smart.timer, as the package does
     #[arg(long, conflicts_with = "undo")]
     pub(crate) smart: bool,
+    /// Also probe the gateway, DNS and the internet from this host
+    #[arg(long, conflicts_with = "undo")]
+    pub(crate) network: bool,
     /// Answer only these monitoring hosts, this host and the members of its cluster: names,
     /// addresses or networks; may be repeated
     #[arg(

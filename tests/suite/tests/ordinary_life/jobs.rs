@@ -12,6 +12,9 @@ use crate::installed::packages;
 
 /// The job fails after its pause unless `/srv/mended` exists. Its type is systemd's default.
 const UNITS: &str = r#"
+# The exporter reads this host in place of a recorded one.
+rm /etc/systemd/system/gjallarhorn-exporter.service.d/recorded.conf
+systemctl daemon-reload; systemctl restart gjallarhorn-exporter
 put() { printf "$2\n" >/etc/systemd/system/$1; }
 put monthly.service '[Service]\nExecStart=/bin/sh -c "sleep $$(cat /srv/pause); test -e /srv/mended"'
 put monthly.timer '[Timer]\nOnCalendar=2099-01-01\n[Install]\nWantedBy=multi-user.target'
@@ -65,18 +68,19 @@ fn a_failed_job_is_well_only_when_it_has_succeeded() -> Result<()> {
             .map(|line| line.text)
     };
 
-    house.host(Host::Odin).shell(UNITS)?;
+    house.host(Host::Pi).shell(UNITS)?;
     for unit in [
         "monthly.service",
         "daemon.service",
         "taken.socket",
         "agent@",
     ] {
-        until(unit, PATIENCE, || about(&house, unit).pop())?;
+        let shown = until(unit, PATIENCE, || about(&house, unit).pop());
+        shown.with_context(|| format!("{:#?}", about(&house, "")))?;
     }
 
-    house.host(Host::Odin).shut_down()?;
-    house.start(Host::Odin, 0)?;
+    house.host(Host::Pi).shut_down()?;
+    house.start(Host::Pi, 0)?;
     wait_for(&mut house, "monthly.service", "not seen repaired")?;
 
     // The next attempt fails too, and so does one that takes some minutes.
@@ -87,17 +91,17 @@ fn a_failed_job_is_well_only_when_it_has_succeeded() -> Result<()> {
             .count()
     };
     let before = rings(&house);
-    house.host(Host::Odin).shell("systemctl start monthly")?;
+    house.host(Host::Pi).shell("systemctl start monthly")?;
     until("a new ring", 2 * PATIENCE, || {
         (rings(&house) > before).then_some(())
     })?;
     house
-        .host(Host::Odin)
+        .host(Host::Pi)
         .shell("echo 200 >/srv/pause; systemctl start monthly")?;
     never("a ✅", Duration::from_secs(300), || green(&house))?;
 
     house
-        .host(Host::Odin)
+        .host(Host::Pi)
         .shell("echo 0 >/srv/pause; touch /srv/mended; systemctl start monthly")?;
     let end = until("the ✅", PATIENCE, || green(&house));
     for line in about(&house, "") {

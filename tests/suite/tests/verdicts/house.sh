@@ -31,6 +31,13 @@ no_copy() {
     --role={zfs,smart,backup,host,house} --web.listen-address "$here:19134" --state-dir "$state/exporter/odin" --root "$state/machines/odin"
 }
 
+# The pool is ONLINE again, and a disk that is back waits for its resilver.
+resilver() {
+  machines pool replacing
+  sleep 10
+  machines pool healed
+}
+
 compile
 prepare yes
 house
@@ -41,6 +48,10 @@ exec 5<>"$1"
 say "done: start"
 while read -r step <&5; do
   case $step in
+    resilver) resilver ;;
+    resilvered) machines pool healthy ;;
+    'stopped Alertmanager') stop alertmanager ;;
+    'restarted Alertmanager') alertmanager ;;
     'bad sectors') machines sectors 24 ;;
     'lost disk') machines pool disk-gone ;;
     'failed backup') failed_backup ;;

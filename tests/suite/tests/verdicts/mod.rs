@@ -36,6 +36,9 @@ const HOUSE: [(&str, &str); 8] = [
     ("website", "cloud photos wiki"),
 ];
 
+/// The disk of the recorded pool that is back, and waits for its resilver.
+const RESILVERED: &str = "K7PZ";
+
 /// The kind and the name of a subject, and its new verdict.
 type Change = (&'static str, &'static str, Verdict);
 
@@ -139,10 +142,28 @@ impl House {
 
     fn check_router(&self) -> Result<()> {
         // It comes first, because it costs least while the test waits.
-        screens::wall(&self.page("/wall")?, &self.wanted)?;
-        screens::json(&self.status(&["--json"])?, &self.wanted)?;
-        screens::command(&self.status(&[])?, &self.wanted)?;
-        screens::first_page(&self.page("/")?, &self.wanted)
+        let wall = self.page("/wall")?;
+        screens::wall(&wall, &self.wanted)?;
+        let (json, text, page) = (
+            self.status(&["--json"])?,
+            self.status(&[])?,
+            self.page("/")?,
+        );
+        screens::json(&json, &self.wanted)?;
+        screens::command(&text, &self.wanted)?;
+        screens::first_page(&page, &self.wanted)?;
+        screens::headlines(&json, &wall, &page, &text)
+    }
+
+    /// Both `status` and the page `/` have these words.
+    fn says(&self, all: &[&str]) -> Result<()> {
+        for text in [self.status(&[])?, self.page("/")?] {
+            ensure!(
+                all.iter().all(|words| text.contains(words)),
+                "{all:?}: {text}"
+            );
+        }
+        Ok(())
     }
 
     fn check_all(&self) -> Result<()> {
@@ -167,15 +188,29 @@ fn every_screen_gives_the_same_verdicts_through_each_kind_of_fault() -> Result<(
     let mut house = House::start()?;
     house.wait("start", House::check_all)?;
 
+    let healthy = house.wanted.clone();
+    house.take("resilver")?;
+    house.expect(("pool", "tank", Unknown));
+    house.expect(("disk", RESILVERED, Unknown));
+    house.wait("resilver", House::check_all)?;
+    house.says(&["Not everything is known", "pool tank on odin: resilvering"])?;
+    house.wanted = healthy;
+
+    house.take("resilvered")?;
+
     for (step, changes) in FAULTS {
         house.take(step)?;
         changes.iter().for_each(|change| house.expect(*change));
         house.wait(step, House::check_all)?;
-        for text in [house.status(&[])?, house.page("/")?] {
-            let line = "tank/data on odin, 10.1 TiB: its backup no longer has it";
-            ensure!(text.contains(line), "{text}");
-        }
+        house.says(&["tank/data on odin, 10.1 TiB: its backup no longer has it"])?;
     }
+
+    house.take("stopped Alertmanager")?;
+    house.wait("stopped Alertmanager", |house| {
+        house.check_router()?;
+        house.says(&["critical", "Alertmanager does not answer"])
+    })?;
+    house.take("restarted Alertmanager")?;
 
     // odin also asks the UPS and the websites.
     house.take("stopped exporter")?;
@@ -186,6 +221,7 @@ fn every_screen_gives_the_same_verdicts_through_each_kind_of_fault() -> Result<(
     }
     house.expect(("host", "odin", Critical));
     house.wait("stopped exporter", House::check_all)?;
+    house.says(&["Not known of odin: there is no current list"])?;
 
     let before = house.wanted.clone();
     house.take("stopped Prometheus")?;

@@ -87,6 +87,28 @@ pub(super) fn json(body: &str, wanted: &Verdicts) -> Result<()> {
     Ok(())
 }
 
+/// The wall, the page `/` and `status` have the title and the reason of the JSON.
+pub(super) fn headlines(json: &str, wall: &str, first_page: &str, command: &str) -> Result<()> {
+    let status: Value = serde_json::from_str(json)?;
+    let title = status["title"].as_str().context("no title")?;
+    let titles = [
+        between(between(wall, "<h1", "</h1>")?, "<span>", "</span>")?,
+        between(first_page, "<title>", "</title>")?,
+        command.split(".\n").next().unwrap_or_default(),
+    ];
+    ensure!(titles == [title; 3], "the JSON has {title}: {titles:?}");
+
+    let verdict = Verdict::of(status["verdict"].as_str().unwrap_or_default())?;
+    ensure!(Verdict::of(between(wall, "<h1 class=\"", "\"")?)? == verdict);
+    // The wall joins the end of a serial number, and a page escapes marks.
+    let words = status["reason"].as_str().unwrap_or_default().split(' ');
+    for word in words.filter(|word| word.chars().all(char::is_alphanumeric)) {
+        let has_it = [wall, first_page, command].map(|shown| shown.contains(word));
+        ensure!(has_it == [true; 3], "{word} of the reason: {has_it:?}");
+    }
+    Ok(())
+}
+
 pub(super) fn command(text: &str, wanted: &Verdicts) -> Result<()> {
     let lines = between(text, "\nHouse\n", "\n\n")?.lines();
     let lines = lines.filter_map(|line| line.trim().split_once(' '));
@@ -143,7 +165,7 @@ fn in_words(whole: &str, lines: &[(&str, &str)], wanted: &Verdicts) -> Result<()
     ensure!(too_many == 0, "it counts too many: {lines:?}");
 
     let is_well = wanted.values().all(|one| *one == Verdict::Healthy);
-    ensure!(whole.contains("Nothing is wrong") == is_well, "{whole}");
+    ensure!(whole.contains("All is well") == is_well, "{whole}");
     Ok(())
 }
 

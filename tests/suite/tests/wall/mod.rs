@@ -8,7 +8,7 @@ use anyhow::{Context, Result, ensure};
 use gjallarhorn_rig::chain::{Prometheus, Router, Wiring};
 use gjallarhorn_rig::discord::{Limits, Peer};
 use gjallarhorn_rig::http;
-use gjallarhorn_rig::place::{checkout, temporary};
+use gjallarhorn_rig::place::{checkout, free_port, program, temporary};
 use gjallarhorn_rig::process::Program;
 use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, unix_now, until};
 use serde_json::json;
@@ -216,6 +216,20 @@ fn behind_a_password_a_tap_opens_each_tile_and_it_closes_by_itself() -> Result<(
                  odin, pi-1, pi-2, pi-3, pi-4, pi-5, power rack, internet";
     assert_eq!(lines("OPENED ").join(", "), tiles);
     assert_eq!(lines("LATER "), ["tank odin fresh", "None fresh"]);
+    Ok(())
+}
+
+#[test]
+#[ignore = "needs Chromium"]
+fn no_form_and_no_link_strands_the_display_while_the_router_is_stopped() -> Result<()> {
+    let said = Program::new("kiosk", "python3")
+        .args(["-B", "tests/suite/tests/wall/kiosk_test.py"])
+        .arg(program("gjallarhorn-router")?)
+        .arg(free_port()?.to_string())
+        .env("PYTHONPATH", "scripts/pictures")
+        .within(&checkout())
+        .run(Duration::from_secs(180))?;
+    assert_eq!(said.matches("DONE ").count(), 8, "{said}");
     Ok(())
 }
 

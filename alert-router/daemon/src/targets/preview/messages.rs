@@ -24,6 +24,8 @@ pub struct Message {
     pub edited: Option<Timestamp>,
     /// What kind of message it was.
     pub kind: &'static str,
+    /// It is a warning of the quiet hours, which a phone gets only when those end.
+    pub waits_for_morning: bool,
     /// The text of the push notification. An edit does not change it.
     pub notification: String,
     /// As Discord shows it now.
@@ -49,16 +51,18 @@ impl Messages {
         id: &str,
         at: Timestamp,
         mut discord: DiscordMessage,
-        mut mail: MailMessage,
+        mut mail: Option<MailMessage>,
     ) -> bool {
-        shorten(&mut discord, &mut mail);
+        if let Some(mail) = &mut mail {
+            shorten(&mut discord, mail);
+        }
         let mut messages = lock(&self.0);
         let Some(message) = messages.iter_mut().find(|message| message.id == id) else {
             return false;
         };
         message.edited = Some(at);
         message.discord = discord;
-        message.mails.push(mail);
+        message.mails.extend(mail);
         let over = message.mails.len().saturating_sub(MOST_MAILS);
         message.mails.drain(..over);
         true

@@ -8,7 +8,7 @@ pub mod messages;
 use std::sync::Arc;
 
 use anyhow::Result;
-use gjallarhorn_engine::{Draft, Notification, Outcome, Target};
+use gjallarhorn_engine::{Draft, Kind as MessageKind, Notification, Outcome, Target};
 use schemars::JsonSchema;
 use serde::Deserialize;
 
@@ -93,15 +93,22 @@ impl Transport for Page {
         let id = notification.edits.clone().unwrap_or_else(number);
 
         // The page forgets its messages at a restart. That is no fault, so it shows this one anew.
+        let is_end_edit = notification.kind == MessageKind::EndEdit;
+        let mail = (!is_end_edit).then(|| draft.mail());
         let is_edited =
-            notification.edits.is_some() && previews.edit(&id, at, draft.discord(), draft.mail());
-        if !is_edited {
+            notification.edits.is_some() && previews.edit(&id, at, draft.discord(), mail);
+        if !is_edited && !is_end_edit {
             let discord = draft.discord();
             previews.post(Message {
                 id: id.clone(),
                 posted: at,
                 edited: None,
-                kind: kind_words(notification),
+                kind: match notification.kind {
+                    // Not every end is a recovery, and its line says which it is.
+                    MessageKind::Resolved => "new message: it has ended",
+                    _ => kind_words(notification),
+                },
+                waits_for_morning: self.shared.engine().is_in_quiet_hours(notification),
                 notification: discord.content.clone(),
                 discord,
                 mails: vec![draft.mail()],

@@ -12,7 +12,7 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use gjallarhorn_engine::event::Event;
-use gjallarhorn_engine::{Engine, Timestamp, Why};
+use gjallarhorn_engine::{Engine, GroupId, ReportedGroup, Suppression, Timestamp, Why};
 use gjallarhorn_service::lock;
 use tokio::sync::mpsc;
 use tokio::task::JoinSet;
@@ -52,11 +52,17 @@ pub(crate) fn start(
             // Whoever has asked waits until this is dropped.
             let _request = tokio::time::timeout(pause, requested.recv()).await;
             let asked_at = endpoint.shared.clock.now();
+            let before = suppressions(&endpoint.shared.engine());
             match alertmanagers.ask().await {
                 Ok(mut answer) => {
                     failed = false;
                     answer.follow_moves(&endpoint.shared.engine());
-                    let senders = senders(&endpoint.shared.engine(), &answer, asked_at);
+                    let mut senders = senders(&endpoint.shared.engine(), &answer, asked_at);
+                    for sender in &mut senders {
+                        sender
+                            .groups
+                            .retain(|group| has_same_silence(group, &before));
+                    }
                     let differences = lock(&comparison).compare(Instant::now(), &senders, &answer);
                     drop(answer);
                     for (sender, differences) in senders.iter().zip(differences) {
@@ -74,6 +80,23 @@ pub(crate) fn start(
             }
         }
     });
+}
+
+/// What silences or inhibits each open group.
+fn suppressions(engine: &Engine) -> BTreeMap<GroupId, Option<Suppression>> {
+    let groups = engine
+        .senders()
+        .flat_map(|(name, _)| engine.reported_groups(name));
+    groups.map(|group| (group.id, group.suppression)).collect()
+}
+
+/// Otherwise a person has made or ended a silence while Alertmanager was asked, and its answer may
+/// be older than that.
+fn has_same_silence(
+    group: &ReportedGroup,
+    before: &BTreeMap<GroupId, Option<Suppression>>,
+) -> bool {
+    group.suppression == before.get(&group.id).copied().flatten()
 }
 
 /// The time until the next comparison. A held alert must not ring if it has just ended.

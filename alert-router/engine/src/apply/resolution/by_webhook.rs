@@ -208,6 +208,7 @@ impl<'a> Reader<'a> {
                 // The end of an earlier firing must not end the one that was seen since.
                 _ if is_other_firing && is_outdated(ends_at, newest) => Verdict::Outdated,
                 Finding::Removed => Verdict::Ended(Ending::Removed),
+                Finding::SwitchedOff => Verdict::Ended(Ending::SwitchedOff),
                 Finding::Unproven => Verdict::Ended(Ending::Unproven),
                 Finding::Expired => Verdict::Ended(Ending::NoLongerReported),
                 Finding::Fault | Finding::NoData | Finding::Healthy => {

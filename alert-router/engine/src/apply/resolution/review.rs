@@ -302,6 +302,10 @@ fn read_report(
             Ending::Removed,
             "the Watchdog alert says that what it is about is gone",
         ),
+        Finding::SwitchedOff => (
+            Ending::SwitchedOff,
+            "the Watchdog alert says that a setting has switched it off",
+        ),
         Finding::Unproven => (
             Ending::Unproven,
             "the Watchdog alert says that what showed the fault was wiped",

@@ -83,13 +83,21 @@ fn sender_silent(
             "Run `sudo gjallarhorn-router check`, which finds where the alerts stop",
         ),
     };
+    let resolved = match cause {
+        Some(ChainBreak::AlertmanagerDown) => known("Alertmanager answers again"),
+        Some(ChainBreak::PrometheusDown) => known("Prometheus answers again"),
+        Some(ChainBreak::NotForwarded) => known("alerts of Prometheus get to Alertmanager again"),
+        Some(ChainBreak::NoRules) => known("the alert rules can fire again"),
+        Some(ChainBreak::NoWatchdog) => known("Alertmanager gets the Watchdog alert again"),
+        None => format!("alerts from {sender} arrive again"),
+    };
     OwnAlert {
         name: "SenderSilent",
         severity: Severity::Critical,
         about: format!("{SILENT}{sender}"),
         summary,
         action: action.to_owned(),
-        resolved: format!("alerts from {sender} arrive again"),
+        resolved,
         description: None,
         host: None,
     }
@@ -174,11 +182,52 @@ impl State {
             Some(context.at.since(since.unwrap_or(sender.last_webhook_at)))
         };
         let cause = self.outage_of(name).map(|outage| outage.cause);
-        self.receive_own_alert(
-            context,
-            &sender_silent(name, cause, silent_for),
-            Status::Firing,
-        );
+        let mut alert = sender_silent(name, cause, silent_for);
+        // The end names the last cause that was found, although that is repaired a little earlier.
+        if cause.is_none()
+            && let Some(known) = self.text_about_sender(name, "over")
+        {
+            alert.resolved = known;
+        }
+        let began_at = self.outage_began_at(name, since, context.at);
+        self.receive_own_alert_since(context, &alert, Status::Firing, began_at);
+    }
+
+    /// An annotation of the alert that reports a sender as silent.
+    fn text_about_sender(&self, name: &str, annotation: &str) -> Option<String> {
+        let (_, group) = self.own_group(&format!("{SILENT}{name}"))?;
+        let text = group.firing().next()?.annotations.get(annotation)?;
+        Some(text.to_owned())
+    }
+
+    /// When the alerts of a sender stopped, as far as this run of the router knows. Its alert comes
+    /// minutes later, and its end must say how long nothing was watched.
+    fn outage_began_at(
+        &self,
+        name: &str,
+        silent_since: Option<Timestamp>,
+        at: Timestamp,
+    ) -> Timestamp {
+        let outage = self.outage_of(name);
+        let mut since = outage.map(|outage| outage.since).or(silent_since);
+
+        // Alertmanager keeps the Watchdog alert for minutes after its last evaluation.
+        if outage.is_some_and(|outage| outage.cause != ChainBreak::AlertmanagerDown) {
+            let watchdogs = self
+                .senders
+                .get(name)
+                .into_iter()
+                .flat_map(|one| &one.watchdog_alerts);
+            let evaluated = watchdogs.filter_map(|watchdog| watchdog.evaluated).max();
+            since = since.into_iter().chain(evaluated).min();
+        }
+
+        let earlier = self.own_group(&format!("{SILENT}{name}"));
+        let earlier_end = earlier.and_then(|(_, group)| group.episode.closed_at);
+        let earliest = self.started_at.max(earlier_end.unwrap_or_default());
+        since
+            .filter(|since| *since > Timestamp::default())
+            .map_or(at, |since| since.max(earliest).min(at))
     }
 
     /// Ends the alert about a silent sender if its webhooks, and its Watchdog alert if one is
@@ -202,9 +251,12 @@ impl State {
                 format!("webhooks of {name} arrive again"),
             );
             let mut alert = sender_silent(name, None, None);
-            if sender.watchdog_arrivals.is_empty() && sender.last_webhook_at < context.at {
-                "monitoring: Alertmanager answers again".clone_into(&mut alert.resolved);
-            }
+            alert.summary = self
+                .text_about_sender(name, "summary")
+                .unwrap_or(alert.summary);
+            alert.resolved = self
+                .text_about_sender(name, "over")
+                .unwrap_or(alert.resolved);
             self.receive_own_alert(context, &alert, Status::Resolved);
             self.trust_sender(context, name);
         }

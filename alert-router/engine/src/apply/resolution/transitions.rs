@@ -248,6 +248,7 @@ impl Group {
         let not_recovered = match self.ending() {
             Ending::Recovered => None,
             Ending::Removed => Some((DecisionKind::Removed, "what an alert was about is gone")),
+            Ending::SwitchedOff => Some((DecisionKind::Removed, "a setting has switched it off")),
             Ending::Unproven | Ending::NoLongerReported => Some((
                 DecisionKind::NoLongerReported,
                 "no data has shown that it is healthy",

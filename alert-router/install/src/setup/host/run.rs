@@ -236,10 +236,26 @@ impl Run<'_> {
         } else {
             show::changes(files, self.flags.dry_run)
         });
-        let exporter = self.is_first.then(exporter_changes).flatten();
+        let mut of_exporter = vec!["gjallarhorn-exporter", "setup", "--yes"];
+        let mut exporter = self
+            .is_first
+            .then(|| exporter_changes(&of_exporter))
+            .flatten();
+        let may_ask = !self.flags.yes && !self.flags.dry_run;
+        if may_ask
+            && exporter
+                .as_ref()
+                .is_some_and(|text| text.contains(show::NETWORK_PROPOSAL))
+            && ask_yes(NETWORK_QUESTION, true)?
+        {
+            of_exporter.push("--network");
+            exporter = exporter_changes(&of_exporter);
+        }
+        let exporter = exporter.filter(|text| !text.contains(show::NOTHING_TO_CHANGE));
         if let Some(changes) = &exporter {
+            let command = of_exporter.join(" ");
             print(&format!(
-                "It also runs `gjallarhorn-exporter setup --yes` for the exporter of this machine:\n\n{changes}\n"
+                "It also runs `{command}` for the exporter of this machine:\n\n{changes}\n"
             ));
         }
         let is_settled = self.flags.yes || (files.is_empty() && exporter.is_none());
@@ -270,9 +286,7 @@ impl Run<'_> {
             }
             return Err(failed.error);
         }
-        if let Some(Err(error)) =
-            exporter.map(|_| system::run(300, &["gjallarhorn-exporter", "setup", "--yes"]))
-        {
+        if let Some(Err(error)) = exporter.map(|_| system::run(300, &of_exporter)) {
             print(&format!("warning: {error:#}\n"));
         }
         record.is_loaded = true;
@@ -358,11 +372,13 @@ fn check_as_it_is(file: &File) -> Result<()> {
     })
 }
 
-/// What the exporter of this machine still needs, in the words of its own `setup`; `None` if
-/// nothing.
-fn exporter_changes() -> Option<String> {
+/// The monitoring host is the natural place for these probes.
+const NETWORK_QUESTION: &str =
+    "Watch the gateway, DNS and the internet from this machine? It then pings public addresses.";
+
+/// What a `setup` of this machine's exporter would do, in its own words; `None` without one.
+fn exporter_changes(command: &[&str]) -> Option<String> {
     Unit::find(&["gjallarhorn-exporter.service"])?.pid?;
-    let text = system::run(120, &["gjallarhorn-exporter", "setup", "--dry-run"]).ok()?;
-    (!text.contains(show::NOTHING_TO_CHANGE))
-        .then(|| text.lines().map(|line| format!("  {line}\n")).collect())
+    let text = system::run(120, &[command, &["--dry-run"]].concat()).ok()?;
+    Some(text.lines().map(|line| format!("  {line}\n")).collect())
 }

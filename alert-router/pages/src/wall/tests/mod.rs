@@ -16,6 +16,7 @@ use super::prometheus::Prometheus;
 use super::tiles::{Details, Series, State, Tile, queries, read};
 use super::view::{View, render};
 use super::{POLICY, Page};
+use crate::verdicts::judged::Queried as _;
 use crate::verdicts::{Kind, Verdict};
 
 mod every_alert;
@@ -98,7 +99,7 @@ fn judge(
     verdict: Verdict,
     word: Option<&str>,
 ) {
-    let code = kind.code(verdict, word);
+    let code = crate::verdicts::judged::code(kind, verdict, word);
     add_figures(responses, &[(&kind.query_name(), labels.clone(), code)]);
 }
 
@@ -509,9 +510,10 @@ async fn the_queries_go_together_and_their_answer_is_shared_and_unknown_after_a_
     tokio::time::pause();
     tokio::time::advance(Duration::from_secs(35)).await;
     tokio::time::resume();
-    let later = crate::verdicts::house::house(Some(&prometheus)).await;
+    let (numbers, details) = prometheus.everything().await;
+    let later = crate::verdicts::house::house(&numbers.tiles, &details, numbers.problem);
     let problem = "Prometheus cannot be reached (status 503).";
-    assert_eq!(later.problem.as_deref(), Some(problem));
+    assert_eq!(later.subjects_problem.as_deref(), Some(problem));
     let verdicts = Vec::from_iter(later.subjects.iter().map(|one| (one.verdict, one.used)));
     assert_eq!(verdicts, [(Verdict::Unknown, None); 6]);
 }

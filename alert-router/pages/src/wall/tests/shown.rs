@@ -9,8 +9,9 @@ use super::{
     with_figures,
 };
 use crate::verdicts::Verdict::{Critical, Healthy, Unknown, Warning};
-use crate::verdicts::house::House;
+use crate::verdicts::house::house;
 use crate::verdicts::{Kind, Verdict};
+use gjallarhorn_daemon::control::house::House;
 
 fn assert_tile(page: &str, name: &str, state: &str, words: &str) {
     let tile = tile_in(page, name);
@@ -66,7 +67,8 @@ fn a_backup_says_the_reason_of_its_worst_item_once() {
         );
         let page = with_figures(responses, &figures);
         assert_tile(&page, "photos", state, &format!(">{words}<"));
-        assert_eq!(page.matches(word).count(), 1, "{page}");
+        let (_, tiles) = page.split_once("<div class=\"house\">").unwrap();
+        assert_eq!(tiles.matches(word).count(), 1, "{page}");
     }
 }
 
@@ -219,7 +221,7 @@ fn the_coverage_counts_the_copies_and_the_house_lists_the_largest_data_without_o
         assert_tile(&page, "coverage", "unknown", words);
     }
 
-    let house = House::of(&tiles(&responses), &details(&responses), None);
+    let house = house(&tiles(&responses), &details(&responses), None);
     let listed = Vec::from_iter(
         house
             .uncopied
@@ -319,7 +321,7 @@ fn without_a_host_or_prometheus_the_disks_stay_and_the_copies_are_not_known() {
 
     let (tiles, details) = (tiles(&responses), details(&responses));
     for (details, alerts) in [(details.unknown(), 0), (details, 1)] {
-        let house = House::of(&tiles, &details, None);
+        let house = house(&tiles, &details, None);
         let disks = house.subjects.iter().filter(|one| one.kind == Kind::Disk);
         let disks = Vec::from_iter(disks.map(|one| (one.verdict, one.alerts.len())));
         assert_eq!(
@@ -340,7 +342,7 @@ fn without_a_host_or_prometheus_the_disks_stay_and_the_copies_are_not_known() {
 }
 
 fn house_of(responses: &[Vec<Series>]) -> House {
-    House::of(&tiles(responses), &details(responses), None)
+    house(&tiles(responses), &details(responses), None)
 }
 
 #[test]

@@ -142,7 +142,13 @@ pub(crate) fn short(message: &str) -> String {
     message
         .chars()
         .take(MESSAGE_CHARACTERS)
-        .map(|letter| if letter.is_control() { ' ' } else { letter })
+        .map(|letter| {
+            if gjallarhorn_text::controls_display(letter) {
+                ' '
+            } else {
+                letter
+            }
+        })
         .collect()
 }
 

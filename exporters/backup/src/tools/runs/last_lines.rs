@@ -67,9 +67,24 @@ fn shown(output: &[u8]) -> String {
 
     let mut text = String::new();
     for line in &lines[lines.len().saturating_sub(LINES)..] {
-        let _ = writeln!(text, "  | {}", line.replace(char::is_control, "?"));
+        let line = without_colours(line).replace(gjallarhorn_text::controls_display, "?");
+        let _ = writeln!(text, "  | {line}");
     }
     text
+}
+
+/// A line without the codes such as `ESC [ 31 m` that give a terminal's text a colour.
+fn without_colours(line: &str) -> String {
+    let mut parts = line.split("\u{1b}[");
+    let mut plain = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        let rest = part.trim_start_matches(|letter: char| letter.is_ascii_digit() || letter == ';');
+        match rest.strip_prefix('m') {
+            Some(text) => plain.push_str(text),
+            None => plain.extend(["\u{1b}[", part]),
+        }
+    }
+    plain
 }
 
 #[cfg(test)]

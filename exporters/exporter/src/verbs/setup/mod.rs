@@ -42,12 +42,17 @@ pub(super) fn run(
     let settings = content.settings.clone();
     let seen = SeenRoles::load(&paths.state).unwrap_or_else(|_| SeenRoles::none(&paths.state));
     let candidates = selection::candidates(options, &settings, paths, &seen);
+    let requested = [
+        flags.smart.then_some("smart"),
+        flags.network.then_some("house"),
+    ];
+    let requested = Vec::from_iter(requested.into_iter().flatten());
     let setup = &mut Setup {
         root: &paths.root,
         state: &paths.state,
         may_ask: !flags.yes && !flags.dry_run,
         is_undo: flags.undo,
-        requested: if flags.smart { &["smart"] } else { &[] },
+        requested: &requested,
         input: &mut io::stdin().lock(),
         output: &mut io::stdout(),
     };

@@ -93,7 +93,9 @@ async fn ask(socket: &Path, troubled: &[&str]) -> Result<Vec<Unit>, Failure> {
     rows.retain(|row| !["masked", "not-found"].contains(&row.load.as_str()));
     let mut units = take_connections(&bus, &mut rows).await?;
 
-    let rows = BTreeMap::from_iter(rows.iter().map(|row| (row.name.as_str(), row)));
+    let mut rows = BTreeMap::from_iter(rows.iter().map(|row| (row.name.as_str(), row)));
+    // Those that `systemd-run` makes are transient, and a cron job may leave thousands behind.
+    rows.retain(|name, _| !is_named_by_systemd_run(name));
     if rows.len() > UNITS_LIMIT {
         let why = format!("more than {UNITS_LIMIT} units run or have failed");
         return Err(failure(FailureKind::Oversized).because(why));
@@ -107,6 +109,20 @@ async fn ask(socket: &Path, troubled: &[&str]) -> Result<Vec<Unit>, Failure> {
     }
     units.sort_by(|one, other| one.name.cmp(&other.name));
     Ok(units)
+}
+
+/// Whether a service has a name such as `run-u12`, `run-r3f…` or `run-p812-i812`.
+fn is_named_by_systemd_run(unit: &str) -> bool {
+    let id = unit
+        .strip_prefix("run-")
+        .and_then(|rest| rest.strip_suffix(".service"));
+    let id = id.and_then(|id| id.strip_prefix(['u', 'r', 'p']));
+    id.is_some_and(|id| {
+        id.contains(|letter: char| letter.is_ascii_digit())
+            && id
+                .chars()
+                .all(|letter| letter.is_ascii_hexdigit() || "-i".contains(letter))
+    })
 }
 
 /// A socket with `Accept=yes` starts an instance of its service for each connection. Removes those

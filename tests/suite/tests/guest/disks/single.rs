@@ -21,7 +21,11 @@ fn a_cured_usb_pool_is_asked_for_a_scrub_and_an_added_disk_for_a_mirror() -> Res
         watch.wait(&format!("last_over_time({state}[1h])"))
     };
 
-    owner.scene("pull 9; (date >/usb/held; sync) >/dev/null 2>&1 & until_true suspended is_state usb SUSPENDED")?;
+    // The pool is idle. ZFS lists the metadata that it cannot read as damaged.
+    owner.scene(
+        "zpool export usb; zpool import usb; pull 9; (cat /usb/*; sync) >/dev/null 2>&1 &
+         until_true suspended is_state usb SUSPENDED",
+    )?;
     watch.wait(&is_seen("ZfsPoolSuspended"))?;
     owner.scene("push 9")?;
     owner.types("sudo zpool clear usb")?;

@@ -40,6 +40,7 @@ impl MonitoringHost {
             ("weekly report? [Y/n]", ""),
             ("URL for these requests", ""),
             ("with apt? [Y/n]", ""),
+            ("public addresses. [Y/n]", "n"),
             ("services? [Y/n]", ""),
             ("ring? [Y/n]", ""),
         ];

@@ -10,8 +10,8 @@ use std::time::Duration;
 
 use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{
-    Alert, AlertKey, DeliveryId, GroupId, Next, Notification, Outcome, Reaction, ReactionChange,
-    Severity, Suppression, TargetName, Timestamp, Webhook,
+    Alert, AlertKey, DeliveryId, Draft, GroupId, Kind, Next, Notification, Outcome, Reaction,
+    ReactionChange, Severity, Suppression, TargetName, Timestamp, Webhook,
 };
 
 use super::chain::Alertmanager;
@@ -49,6 +49,10 @@ struct House {
     story: Vec<String>,
     /// The messages that made a sound.
     sounds: Vec<Sound>,
+    /// The first line of each message in Discord, by its id.
+    lines: BTreeMap<String, String>,
+    /// The id of the newest message in Discord that rang for each thing; `None` for a digest.
+    newest_rings: BTreeMap<&'static str, Option<String>>,
     /// Whether the properties are checked at each moment, which takes time.
     is_checked: bool,
 }
@@ -83,6 +87,8 @@ impl House {
             posted: Vec::new(),
             story: Vec::new(),
             sounds: Vec::new(),
+            lines: BTreeMap::new(),
+            newest_rings: BTreeMap::new(),
             is_checked: false,
         };
         house.apply(&house.journal.engine.event_for_policy());
@@ -379,9 +385,29 @@ impl House {
             }
             remote_id = Some(id);
         }
+        if let Some(id) = &remote_id {
+            self.note_in_discord(id, notification, &draft);
+        }
         Outcome::Delivered {
             remote_id,
             link: None,
+        }
+    }
+
+    fn note_in_discord(&mut self, id: &str, notification: &Notification, draft: &Draft) {
+        self.lines.insert(id.to_owned(), draft.line().to_owned());
+        if !notification.announces() {
+            return;
+        }
+
+        let message = draft.discord();
+        let text = message.content + &message.embed.unwrap_or_default().description;
+        let is_digest = matches!(notification.kind, Kind::Digest(_));
+        for thing in &THINGS {
+            if is_digest || text.contains(&format!("{} fails", thing.name)) {
+                let id = (!is_digest).then(|| id.to_owned());
+                self.newest_rings.insert(thing.name, id);
+            }
         }
     }
 

@@ -126,6 +126,37 @@ proptest! {
         house.is_checked = true;
         house.play(&steps);
     }
+
+    #[test]
+    fn when_all_is_repaired_the_newest_ring_for_each_alert_has_an_end((hour, steps) in steps::history()) {
+        let mut house = House::new(hour, Routes::ToBoth);
+        house.play(&steps);
+        let repairs = Vec::from_iter(house.firing.keys().copied().map(Flip));
+        house.play(&[&repairs[..], &[Wait(24 * 60)]].concat());
+
+        for (thing, id) in &house.newest_rings {
+            let line = id.as_ref().map(|id| &house.lines[id]);
+            let has_end = line.is_none_or(|line| line.starts_with(['✅', '⚪']));
+            prop_assert!(has_end, "{thing}: {line:?}\n{}", house.text());
+        }
+    }
+}
+
+#[test]
+fn the_ring_for_a_second_pool_ends_with_that_pool_while_the_first_still_fails() {
+    let mut house = House::new(12, Routes::ToBoth);
+    let ring = |house: &House| house.lines[house.newest_rings["tank"].as_ref().unwrap()].clone();
+    for step in [Flip("usb"), Wait(10), Flip("tank"), Wait(15)] {
+        house.step(step);
+    }
+    assert_eq!(ring(&house), "🔴 odin: tank fails");
+
+    // Neither a restart nor an outage of Discord loses the edit.
+    for step in [Outage(20), Flip("tank"), Wait(5), Kill(2), Wait(20)] {
+        house.step(step);
+    }
+    assert_eq!(ring(&house), "✅ cleared after 15 min: odin: tank fails");
+    assert!(house.text().ends_with(&ring(&house)), "{}", house.text());
 }
 
 /// The sounds on the phone in a history and its last ten hours: time, severity and things.

@@ -103,7 +103,7 @@ impl Snapshot {
         };
         Some(
             text.chars()
-                .filter(|letter| !letter.is_control())
+                .filter(|letter| !gjallarhorn_text::controls_display(*letter))
                 .take(LONGEST_TEXT)
                 .collect(),
         )

@@ -98,7 +98,8 @@ impl Run {
             let _ = writeln!(
                 text,
                 "program: {}",
-                self.program.replace(char::is_control, "?")
+                self.program
+                    .replace(gjallarhorn_text::controls_display, "?")
             );
         }
         let reporter = match &self.reporter {

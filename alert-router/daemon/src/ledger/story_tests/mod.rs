@@ -19,6 +19,8 @@ use crate::journal::{Entry, Store, rows};
 use crate::names::PREVIEW;
 use crate::time::{formatted, rfc3339};
 
+mod as_it_rang;
+
 const MINUTE: i64 = 60_000;
 const DAY: i64 = 24 * 60;
 
@@ -32,6 +34,8 @@ struct Story {
     now: i64,
     seq: u64,
     rows: Vec<Entry>,
+    /// The time and the first line of each message that rang.
+    rings: Vec<(i64, String)>,
     directory: TempDir,
 }
 
@@ -57,6 +61,7 @@ impl Story {
             now: at(-DAY),
             seq: 0,
             rows: Vec::new(),
+            rings: Vec::new(),
             directory: TempDir::new().expect("a directory"),
         };
         story.apply(&story.engine.event_for_policy());
@@ -87,6 +92,10 @@ impl Story {
             match self.engine.next(&phone(), Timestamp(self.now)) {
                 Next::Notification(notification) => {
                     let (attempt, outcome) = (notification.attempt.clone(), outcome.clone());
+                    if notification.announces() && matches!(outcome, Outcome::Delivered { .. }) {
+                        let line = self.engine.draft(&notification).line().to_owned();
+                        self.rings.push((self.now, line));
+                    }
                     self.apply(&Event::Started { notification });
                     self.apply(&Event::Answered { attempt, outcome });
                 }
@@ -237,7 +246,7 @@ fn a_dead_voter_is_the_host_for_as_long_as_it_is_down() {
 
     let episodes = story.episodes();
     assert_eq!(episodes.len(), 1);
-    assert_eq!(episodes[0].text, "home: voter pi-10 is down");
+    assert_eq!(episodes[0].text, "home: voter pi-1 is down");
     assert_eq!(Vec::from_iter(&episodes[0].hosts), ["pi-1", "pi-10"]);
     let expected = [("pi-1".into(), 0, 30), ("pi-10".into(), 30, 999 * DAY)];
     assert_eq!(story.troubles(), expected);

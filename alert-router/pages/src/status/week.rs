@@ -1,8 +1,8 @@
-//! Collects the verdicts and the changes of the last week. It judges nothing.
+//! Collects the changes of the last week.
 
 use std::time::Duration;
 
-use gjallarhorn_daemon::control::house::{Change, House, Kind, Subject, Thing, Uncopied, Verdict};
+use gjallarhorn_daemon::control::house::{Change, Thing};
 use gjallarhorn_daemon::ledger::episodes::{self, Episode};
 use gjallarhorn_engine::{Standing, Timestamp};
 use tokio::sync::Mutex;
@@ -10,7 +10,6 @@ use tokio::time::Instant;
 
 use super::Status;
 use crate::facts::changes;
-use crate::verdicts;
 use crate::wall::prometheus::Prometheus;
 
 const WEEK_MS: i64 = 7 * 24 * 3_600_000;
@@ -48,13 +47,13 @@ impl Things {
     }
 }
 
-pub(super) async fn house(status: &Status) -> House {
-    let prometheus = status.controls.prometheus.as_ref().as_ref();
-    let now = status.controls.shared.clock.now();
+/// What was added or removed, and what fired. `None` for what is not known.
+pub(super) async fn week(status: &Status) -> (Option<Vec<Thing>>, Option<Vec<Change>>) {
+    let (prometheus, shared) = (status.controls.prometheus.as_ref(), &status.controls.shared);
+    let now = shared.clock.now();
     let since_ms = now.0 - WEEK_MS;
-    let (judged, added_or_removed, episodes) = tokio::join!(
-        verdicts::house::house(prometheus),
-        status.things.of_week(prometheus),
+    let (things, episodes) = tokio::join!(
+        status.things.of_week(prometheus.as_ref()),
         status
             .ledger
             .if_quick(move |directory| episodes::since(directory, since_ms, MAX_CHANGES)),
@@ -65,15 +64,9 @@ pub(super) async fn house(status: &Status) -> House {
         let changed = episodes.into_iter().filter(has_changed);
         changed.map(|episode| change(episode, now)).collect()
     };
-    House {
-        subjects: judged.subjects.into_iter().map(subject).collect(),
-        subjects_problem: judged.problem,
-        uncopied: judged
-            .uncopied
-            .map(|all| all.into_iter().map(uncopied).collect()),
-        week: episodes.map(changes),
-        added_or_removed,
-    }
+    // A journal that cannot be written lacks the newest episodes.
+    let episodes = episodes.filter(|_| shared.journal().failing.is_none());
+    (things, episodes.map(changes))
 }
 
 fn change(episode: Episode, now: Timestamp) -> Change {
@@ -87,6 +80,7 @@ fn change(episode: Episode, now: Timestamp) -> Change {
         Standing::Unknown => "unknown",
         Standing::Over => "over",
         Standing::Removed => "removed",
+        Standing::SwitchedOff => "switched_off",
         Standing::Unproven => "not_seen_repaired",
         Standing::NoLongerReported => "no_longer_reported",
     };
@@ -98,42 +92,5 @@ fn change(episode: Episode, now: Timestamp) -> Change {
         standing: standing.to_owned(),
         age_seconds: now.since(started).as_secs(),
         lasted_seconds: lasted.map(|time| time.as_secs()),
-    }
-}
-
-fn subject(subject: verdicts::house::Subject) -> Subject {
-    Subject {
-        kind: match subject.kind {
-            verdicts::Kind::Pool => Kind::Pool,
-            verdicts::Kind::Disk => Kind::Disk,
-            verdicts::Kind::Backup => Kind::Backup,
-            verdicts::Kind::Coverage => Kind::Coverage,
-            verdicts::Kind::Host => Kind::Host,
-            verdicts::Kind::Cluster => Kind::Cluster,
-            verdicts::Kind::Ups => Kind::Ups,
-            verdicts::Kind::Website => Kind::Website,
-            verdicts::Kind::Network => Kind::Network,
-        },
-        name: subject.name,
-        host: subject.host,
-        verdict: match subject.verdict {
-            verdicts::Verdict::Healthy => Verdict::Healthy,
-            verdicts::Verdict::Unknown => Verdict::Unknown,
-            verdicts::Verdict::Warning => Verdict::Warning,
-            verdicts::Verdict::Critical => Verdict::Critical,
-        },
-        reason: subject.reason,
-        alerts: subject.alerts,
-        used: subject.used,
-        full_in_days: subject.full_in_days,
-    }
-}
-
-fn uncopied(data: verdicts::house::Uncopied) -> Uncopied {
-    Uncopied {
-        name: data.name,
-        host: data.host,
-        state: data.state,
-        bytes: data.bytes,
     }
 }

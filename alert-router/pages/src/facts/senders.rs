@@ -74,7 +74,7 @@ fn has_sent(shared: &Shared, name: &str) -> bool {
 }
 
 /// Each sender, with the class and the words for its last webhook.
-pub(super) fn states(shared: &Shared) -> BTreeMap<String, (&'static str, String)> {
+pub(crate) fn states(shared: &Shared) -> BTreeMap<String, (&'static str, String)> {
     let (now, report) = (shared.clock.now(), shared.arrived());
     let mut states = BTreeMap::new();
     for (name, status) in shared.senders() {
