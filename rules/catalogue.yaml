@@ -1066,7 +1066,14 @@ alerts:
         # The data that shows health.
         or (
           label_replace((gjallarhorn:current{alertname="EccCorrected"} >= <<for_seconds>> or gjallarhorn:current{alertname="EccCorrected"} and on (alert_id) (gjallarhorn:alert:open{alertname="EccCorrected"} and <<fired>>)) and on (alert_id) time() - gjallarhorn:alert:open{alertname="EccCorrected"} < 3645, "alert_state", "clearing", "", "")
+          or on (alert_id) (
+          label_replace((
+            gjallarhorn:current{alertname="EccCorrected"}
+            and on (alert_id) 0 * gjallarhorn:current{alertname="EccCorrected"} + on (alert_id) group_left () max by (alert_id) (time() + 30 - gjallarhorn:alert:open{alertname="EccCorrected"})
+            > on (instance) group_left () min by (instance) (host_boot_age_seconds or node_time_seconds - node_boot_time_seconds)
+          ), "alert_state", "unproven", "", "")
           or on (alert_id) gjallarhorn:current{alertname="EccCorrected"}
+        )
         )
         and on (job, instance) (
           node_edac_correctable_errors_total

@@ -173,7 +173,16 @@ groups:
         "alert_id", "/", "job", "instance", "target", "item"
       )
       # The data that shows health.
-      or gjallarhorn:current{alertname="BackupIncomplete"}
+      or (
+        label_replace((
+          gjallarhorn:current{alertname="BackupIncomplete"}
+          and on (job, instance, target, item) (
+            time() - backup_last_success_timestamp_seconds
+            > on (job, instance, target, item) group_left () max by (job, instance, target, item) (gjallarhorn:current{alertname="BackupIncomplete"}) + 3600
+          )
+        ), "alert_state", "unproven", "", "")
+        or on (alert_id) gjallarhorn:current{alertname="BackupIncomplete"}
+      )
       and on (job, instance, target, item) (backup_last_result)
     labels:
       alert_group: gjallarhorn-backup
@@ -590,6 +599,12 @@ groups:
         and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])
         and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,
         "alert_state", "removed", "", ""
+      )
+      or on (alertname, severity, alert_id) label_replace(
+        0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"} + time()
+        and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="unproven"}[1ms])
+        and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_state="unproven"} offset 5m,
+        "alert_state", "unproven", "", ""
       )
       or on (alertname, severity, alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"} < time() - 604800) + time(), "alert_state", "expired", "", "")
       or on (alertname, severity, alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup"}, "alert_state", "no_data", "", "")

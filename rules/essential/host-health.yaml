@@ -243,7 +243,14 @@ groups:
       # The data that shows health.
       or (
         label_replace(gjallarhorn:current{alertname="EccCorrected"} and on (alert_id) time() - gjallarhorn:alert:open{alertname="EccCorrected"} < 3645, "alert_state", "clearing", "", "")
+        or on (alert_id) (
+        label_replace((
+          gjallarhorn:current{alertname="EccCorrected"}
+          and on (alert_id) 0 * gjallarhorn:current{alertname="EccCorrected"} + on (alert_id) group_left () max by (alert_id) (time() + 30 - gjallarhorn:alert:open{alertname="EccCorrected"})
+          > on (instance) group_left () min by (instance) (host_boot_age_seconds or node_time_seconds - node_boot_time_seconds)
+        ), "alert_state", "unproven", "", "")
         or on (alert_id) gjallarhorn:current{alertname="EccCorrected"}
+      )
       )
       and on (job, instance) (
         node_edac_correctable_errors_total
@@ -736,7 +743,7 @@ groups:
     annotations:
       action: 'See which member is missing: `cat /proc/mdstat`. Unless a recovery runs, check your backup, and add the disk as the runbook says.'
       condition: host_raid_missing_members > 0
-      description: The array still works, so nothing else shows that a disk has failed.
+      description: As long as the array works, nothing else shows that a disk has failed.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostRaidDegraded",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{ stripPort $labels.instance }}: RAID {{ $labels.device }}, missing disk alert cleared'
       runbook_url: /runbooks/HostRaidDegraded

@@ -1,5 +1,5 @@
 # A fault that is out of sight is not repaired. `promtool test rules rules/tests/*.yaml`
-rule_files: [../essential/house.yaml, ../essential/pi.yaml, ../essential/smart.yaml, ../house/ipmi.yaml]
+rule_files: [../essential/backup.yaml, ../essential/host-health.yaml, ../essential/house.yaml, ../essential/pi.yaml, ../essential/smart.yaml, ../house/ipmi.yaml]
 evaluation_interval: 2m
 
 tests:
@@ -65,3 +65,25 @@ tests:
       - expr: max(gjallarhorn:alert:last_seen{alertname="PiUnderVoltage"})
         eval_time: 18m
         exp_samples: [{labels: '{}', value: 600}]
+
+  - name: a failed backup that is deleted is not repaired, and one that a good backup follows is
+    interval: 2m
+    input_series:
+      - {series: 'backup_last_result{job="e",instance="odin",target="deleted",result="failed"}', values: 1x9 0x9}
+      - {series: 'backup_last_success_timestamp_seconds{job="e",instance="odin",target="deleted"}', values: -86400x19}
+      - {series: 'backup_last_result{job="e",instance="odin",target="repeated",result="failed"}', values: 1x9 0x9}
+      - {series: 'backup_last_success_timestamp_seconds{job="e",instance="odin",target="repeated"}', values: -86400x9 1100x9}
+    promql_expr_test:
+      - expr: group by (target, alert_state) (count_over_time(gjallarhorn:alert:state{alertname="BackupIncomplete",alert_state!~"fault|no_data"}[38m]))
+        eval_time: 38m
+        exp_samples: [{labels: '{target="deleted",alert_state="unproven"}', value: 1}, {labels: '{target="repeated",alert_state="healthy"}', value: 1}]
+
+  - name: a host with bad memory is not repaired by a day without power
+    interval: 2m
+    input_series:
+      - {series: 'host_memory_corrected_errors_total{job="e",instance="odin",controller="0"}', values: 0+5x15 stale _x750 0x30}
+      - {series: 'host_boot_age_seconds{job="e",instance="odin"}', values: 90000+120x15 stale _x750 60+120x30}
+    promql_expr_test:
+      - expr: group by (alert_state) (count_over_time(gjallarhorn:alert:state{alertname="EccCorrected",alert_state!~"fault|no_data|clearing"}[27h]))
+        eval_time: 26h30m
+        exp_samples: [{labels: '{alert_state="unproven"}', value: 1}]

@@ -12,6 +12,12 @@ pub fn printable(text: &str, longest: usize) -> String {
         .collect()
 }
 
+/// A line with spaces for such characters, so that labels cannot control the terminal.
+pub fn harmless(line: &str) -> String {
+    let line = line.replace(gjallarhorn_text::controls_display, " ");
+    line.trim_end().to_owned()
+}
+
 /// A text of a server, fit for a terminal or a log line.
 pub fn shown(text: &str) -> String {
     printable(text, MAX_SHOWN)

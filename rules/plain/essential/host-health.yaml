@@ -219,7 +219,7 @@ groups:
       severity: warning
     annotations:
       action: 'See which member is missing: `cat /proc/mdstat`. Unless a recovery runs, check your backup, and add the disk as the runbook says.'
-      description: The array still works, so nothing else shows that a disk has failed.
+      description: As long as the array works, nothing else shows that a disk has failed.
       over: '{{ stripPort $labels.instance }}: RAID {{ $labels.device }}, missing disk alert cleared'
       runbook_url: /runbooks/HostRaidDegraded
       summary: '{{ stripPort $labels.instance }}: RAID {{ $labels.device }} lacks {{ $value }} {{ if eq $value 1.0 }}disk{{ else }}disks{{ end }}, the next fault may destroy it. See cat /proc/mdstat'

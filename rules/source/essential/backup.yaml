@@ -250,6 +250,12 @@ groups:
         expr: backup_last_result{result=~"partial|failed"} == 1
         identity: [job, instance, target, item]
         healthy: backup_last_result
+        # The last good backup is clearly older than the fault, so the bad one was only deleted.
+        unproven:
+          when: |-
+            time() - backup_last_success_timestamp_seconds
+            > on (job, instance, target, item) group_left () max by (job, instance, target, item) (${open}) + 3600
+          why: no newer backup was seen
         removed: ${item_gone}
         tile: last backup not good
         router:

@@ -260,6 +260,7 @@ groups:
           and on (job, instance) node_edac_correctable_errors_total offset 15m
           or host_memory_corrected_errors_total
           and on (job, instance) host_memory_corrected_errors_total offset 15m
+        unproven: {when: "${booted}", why: no errors were counted while it was off}
         tile: memory has errors
         placeholders: {NODE: host_name}
         host_data: *looks
@@ -445,7 +446,7 @@ groups:
           action: >-
             See which member is missing: `cat /proc/mdstat`. Unless a recovery runs, check your backup, and add the disk as the runbook says.
           description: >-
-            The array still works, so nothing else shows that a disk has failed.
+            As long as the array works, nothing else shows that a disk has failed.
           runbook_url: /runbooks/HostRaidDegraded
 
       - alert: HostLinkSlow

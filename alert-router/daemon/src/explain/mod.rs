@@ -24,6 +24,7 @@ use crate::control::present::{Live, MAX_TOLD, Present};
 use crate::ledger::episodes::{Episode, Episodes, time};
 use crate::ledger::{self, LedgerError};
 use crate::secrets::Credentials;
+use crate::text::harmless;
 pub(crate) use pending::is_for_a_person;
 pub use pending::pending_ms;
 pub use story::{Record, Story};
@@ -339,11 +340,6 @@ fn about(labels: &Labels) -> String {
         }
     }
     text
-}
-
-/// Labels must not control the terminal.
-fn harmless(line: &str) -> String {
-    line.replace(gjallarhorn_text::controls_display, " ")
 }
 
 fn harmless_lines(text: &str) -> String {

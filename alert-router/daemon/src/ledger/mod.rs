@@ -396,6 +396,4 @@ fn object(row: &Row<'_>) -> rusqlite::Result<Value> {
 }
 
 #[cfg(test)]
-mod story_tests;
-#[cfg(test)]
 mod tests;

@@ -4,7 +4,7 @@ use gjallarhorn_service::http::{Answer, Route};
 use include_dir::{Dir, include_dir};
 
 use super::Filled;
-use super::procedures::resolved;
+use super::links::resolved;
 use super::search::Question;
 use crate::frame::frame;
 use crate::frame::notice::Notice;

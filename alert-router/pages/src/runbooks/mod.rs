@@ -6,6 +6,7 @@
 //! `search` finds words in both. `tables` makes a table readable on a phone.
 
 mod commands;
+mod links;
 pub(crate) mod manual;
 mod procedures;
 mod search;
@@ -274,7 +275,7 @@ impl Filled {
             _ if is_title => None,
             Event::Html(comment) if comment.starts_with(commands::DECLARATION) => None,
             Event::Start(Tag::Heading { level, .. }) => {
-                let anchor = procedures::anchor(&markdown[range.clone()]);
+                let anchor = links::anchor(&markdown[range.clone()]);
                 if level == HeadingLevel::H2 {
                     let text = markdown[range]
                         .trim_start_matches('#')
@@ -305,7 +306,7 @@ impl Filled {
                 title,
                 id,
             }) if !dest_url.contains("://") => {
-                let file = procedures::resolved(page, &dest_url);
+                let file = links::resolved(page, &dest_url);
                 let Some(url) = self.own_link(&file).or_else(|| published(&file)) else {
                     unpublished = Some(file);
                     return None;

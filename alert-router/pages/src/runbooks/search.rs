@@ -7,7 +7,7 @@ use gjallarhorn_daemon::text::spaced;
 use gjallarhorn_service::http::Head;
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 
-use super::procedures::anchor;
+use super::links::anchor;
 
 /// The longest question, in characters, and the most words of it that count.
 const MAX_QUESTION: usize = 200;

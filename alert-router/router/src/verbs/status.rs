@@ -10,6 +10,7 @@ use gjallarhorn_daemon::clock::Clock;
 use gjallarhorn_daemon::control::answers::{Answer, Length};
 use gjallarhorn_daemon::control::house::Verdict;
 use gjallarhorn_daemon::control::overview::{Host, Open, Overview, PATH};
+use gjallarhorn_daemon::text::harmless;
 use gjallarhorn_daemon::time::ago;
 use gjallarhorn_install::flags::Options;
 use gjallarhorn_install::outcome::{FAILED, WRONG, read_config, report};
@@ -148,13 +149,6 @@ fn host(exporters: &[Host], width: usize) -> String {
 fn listed<'a>(words: impl Iterator<Item = &'a String>) -> String {
     let words: BTreeSet<&str> = words.map(String::as_str).collect();
     Vec::from_iter(words).join(", ")
-}
-
-/// Labels must not control the terminal.
-fn harmless(line: &str) -> String {
-    line.replace(gjallarhorn_text::controls_display, " ")
-        .trim_end()
-        .to_owned()
 }
 
 /// Nothing without lines.

@@ -152,13 +152,17 @@ impl Dumps {
         let ahead = dumps.split_off(
             dumps.partition_point(|dump| dump.time <= now.as_second() + FAST_CLOCK.as_secs()),
         );
-        let unfinished = self.writing.leave_out(&mut dumps, now);
         let file = &self.file;
-        let memory = self
-            .memory
-            .get_or_insert_with(|| file.load_or_default("series of dumps").unwrap_or_default());
+        let memory = self.memory.get_or_insert_with(|| {
+            let memory: Memory = file.load_or_default("series of dumps").unwrap_or_default();
+            self.writing = Writing::after(memory.taken());
+            memory
+        });
+        let unfinished = self.writing.leave_out(&mut dumps, now);
+
         let before = memory.clone();
         let regular = memory.update(&dumps, now.as_second());
+        memory.note_taken(|series| self.writing.taken(series));
         let is_crowded = regular.is_none();
         let regular = regular.unwrap_or_default();
         if *memory != before {

@@ -40,6 +40,23 @@ struct Known {
     size: Option<u64>,
     /// Whether its job writes other names now.
     is_renamed: bool,
+    /// Its newest file that has counted.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    taken: Option<Taken>,
+}
+
+/// A dump that was looked into and counted. It stands in for its file while the job overwrites
+/// that, also after a restart. Times are seconds since 1970.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(super) struct Taken {
+    pub(super) name: String,
+    pub(super) time: i64,
+    pub(super) size: Option<u64>,
+    pub(super) files: Option<u64>,
+    /// When it was read back.
+    pub(super) read: Option<i64>,
+    pub(super) is_broken: bool,
 }
 
 /// A series that comes regularly, or did.
@@ -203,6 +220,17 @@ impl Memory {
             .0
             .iter()
             .any(|(name, known)| is_summed(known) && !self.0.get(name).is_some_and(is_summed))
+    }
+
+    /// The newest file of each series that has counted.
+    pub(super) fn taken(&self) -> impl Iterator<Item = &Taken> {
+        self.0.values().filter_map(|known| known.taken.as_ref())
+    }
+
+    pub(super) fn note_taken(&mut self, of_series: impl Fn(&str) -> Option<Taken>) {
+        for (name, known) in &mut self.0 {
+            known.taken = of_series(name);
+        }
     }
 }
 

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 
-use super::series::QUIET;
+use super::series::{QUIET, Taken};
 use super::{Check, Dump};
 
 /// The same for a file that has not been seen to grow.
@@ -23,7 +23,53 @@ pub(super) struct Writing {
     is_waiting: bool,
 }
 
+impl Taken {
+    fn of(dump: &Dump) -> Option<Taken> {
+        let read = match dump.check {
+            Check::None | Check::Pending => return None,
+            Check::Whole(read) => Some(read),
+            Check::Skipped(_) | Check::Empty | Check::Broken => None,
+        };
+        Some(Taken {
+            name: dump.name.clone(),
+            time: dump.time,
+            size: dump.size,
+            files: dump.files,
+            read,
+            is_broken: dump.check == Check::Broken,
+        })
+    }
+
+    fn dump(&self) -> Dump {
+        let time = Timestamp::from_second(self.time).unwrap_or_default();
+        let check = match self.read {
+            _ if self.is_broken => Check::Broken,
+            Some(read) => Check::Whole(read),
+            None => Check::Skipped("its job is overwriting it"),
+        };
+        Dump {
+            files: self.files,
+            check,
+            ..Dump::new(self.name.clone(), time, self.size)
+        }
+    }
+}
+
 impl Writing {
+    /// Goes on where the last run of the exporter has stopped.
+    pub(super) fn after<'t>(taken: impl Iterator<Item = &'t Taken>) -> Writing {
+        let dumps = taken.map(Taken::dump);
+        Writing {
+            taken: dumps.map(|dump| (dump.of.series.clone(), dump)).collect(),
+            ..Writing::default()
+        }
+    }
+
+    /// What the next run of the exporter has to know of a series.
+    pub(super) fn taken(&self, series: &str) -> Option<Taken> {
+        Taken::of(self.taken.get(series)?)
+    }
+
     /// Removes those that are not whole yet from some files, oldest first, and returns their names.
     pub(super) fn leave_out(&mut self, dumps: &mut Vec<Dump>, now: Timestamp) -> Vec<String> {
         let (mut recent, mut names, mut kept) = (BTreeMap::new(), Vec::new(), Vec::<Dump>::new());
@@ -32,9 +78,9 @@ impl Writing {
                 (now.as_second() - written.as_second()).abs()
             });
             let taken = self.taken.get(&dump.of.series);
-            // The first reading cannot know whether it has counted before.
+            // Of a series without a memory, the first reading cannot know whether it has counted.
             let is_unread = dump.check == Check::Pending
-                && self.recent.is_some()
+                && (self.recent.is_some() || taken.is_some())
                 && (age < QUIET || taken.is_none_or(|taken| dump.time > taken.time));
             if age >= QUIET && !is_unread {
                 kept.push(dump);

@@ -153,8 +153,10 @@ fn course(firings: &[Alert; 3]) -> Result<Course> {
         let mut decision = decision.clone();
         decision.reason.clear();
         for news in &mut decision.episodes {
-            if let EpisodeNews::Facts(facts) = news {
-                facts.text.clear();
+            match news {
+                EpisodeNews::Facts(facts) => facts.text.clear(),
+                EpisodeNews::Rang { text, .. } => *text = None,
+                EpisodeNews::LateCopy { .. } => {}
             }
         }
         course.decisions.push(format!("{second} {decision:?}"));

@@ -225,6 +225,52 @@ fn a_dump_counts_only_once_it_is_read_and_a_restart_remembers_that() {
 }
 
 #[test]
+fn a_restart_while_a_cut_dump_may_still_grow_changes_nothing() {
+    let deadline = "backup_deadline_timestamp_seconds";
+    for name in ["db-1.sql.gz", "db-2.sql.gz"] {
+        let seen = [false, true].map(|restarts| {
+            let house = House::new();
+            house.dump("db-1.sql.gz", "gzip < sql", NOON - DAY);
+            let mut stage = house.start(DUMPS);
+            read(&stage, NOON - 3600);
+
+            house.dump(name, "head -n 30000 sql | gzip", NOON);
+            [5, 120, 300, 700].map(|later| {
+                if restarts {
+                    stage = house.start(DUMPS);
+                }
+                let seen = read(&stage, NOON + later);
+                let values = [LAST_GOOD, LOST, deadline].map(|family| seen.value(family));
+                (seen.word().to_owned(), values)
+            })
+        });
+
+        assert_eq!(seen[1], seen[0], "{name}");
+        assert_eq!(seen[1][2].1[..2], [Some(NOON - DAY), Some(0)], "{name}");
+    }
+}
+
+#[test]
+fn a_broken_dump_stays_broken_when_it_is_rotated() {
+    for [older, oldest] in [["1", "2"], ["20261217", "20261216"]] {
+        let (house, cut) = (House::new(), "head -n 30000 sql | gzip");
+        house.dump(&format!("db.sql.gz.{oldest}"), "gzip < sql", NOON - 2 * DAY);
+        house.dump(&format!("db.sql.gz.{older}"), cut, NOON - DAY);
+        house.dump("db.sql.gz", cut, NOON);
+
+        let seen = read(&house.start(DUMPS), NOON + 3600);
+        assert_eq!(seen.value(LAST_GOOD), Some(NOON - 2 * DAY), "{}", seen.1);
+    }
+}
+
+#[test]
+fn a_plain_dump_with_only_an_error_message_is_broken() {
+    let house = House::new();
+    house.dump("db.sql", "echo 'pg_dump: error: connection refused'", NOON);
+    read(&house.start(DUMPS), NOON + 3600).says("cut off or damaged: db.sql");
+}
+
+#[test]
 fn one_broken_dump_of_two_makes_the_backup_incomplete_and_nothing_is_lost() {
     for (first, second) in [("", "| head -c -9"), ("| head -c -9", "")] {
         let house = House::new();

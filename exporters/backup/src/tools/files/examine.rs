@@ -31,6 +31,8 @@ pub(super) enum Finding {
     Unmarked,
     /// It has its closing mark. The rest was not read.
     Marked,
+    /// Its compressor has finished. What is in it was not read.
+    Packed,
     /// It is encrypted, or of a format that is not known.
     Unknown,
     Empty,
@@ -46,8 +48,18 @@ pub(super) fn is_examined(name: &str) -> bool {
     has(COMPRESSED, last_ending(name)) || has(PLAIN, last_ending(name))
 }
 
+/// The last ending, apart from the counter or the date that a rotation adds: `gz` of `db.gz.1`. The
+/// pieces of a split archive have two or three digits.
 fn last_ending(name: &str) -> &str {
-    name.rsplit_once('.').map_or("", |(_, last)| last)
+    let is_of_rotation = |last: &str| {
+        let is_number = last
+            .bytes()
+            .all(|byte| byte.is_ascii_digit() || byte == b'-');
+        is_number && (last.len() == 1 || last.len() >= 8)
+    };
+    let endings = name.split_once('.').map_or("", |(_, endings)| endings);
+    let mut endings = endings.rsplit('.');
+    endings.find(|last| !is_of_rotation(last)).unwrap_or("")
 }
 
 /// The file, and how it is compressed if it can be unpacked. `None` if it is no file.
@@ -106,10 +118,11 @@ pub(super) fn by_its_ends(mut file: &File, name: &str, size: u64) -> io::Result<
     let is_compressed = has(COMPRESSED, last_ending(name));
     Ok(match content.ends() {
         Ends::Closed if ends_inside_entry(file, size)? => Finding::Broken,
+        Ends::Closed if is_compressed => Finding::Packed,
         Ends::Closed => Finding::Marked,
         Ends::Cut => Finding::Broken,
         Ends::Empty | Ends::Zeros | Ends::Message if is_compressed => Finding::Broken,
-        Ends::Zeros if has(NEVER_TEXT, last_ending(name)) => Finding::Broken,
+        Ends::Zeros | Ends::Message if has(NEVER_TEXT, last_ending(name)) => Finding::Broken,
         Ends::Empty => Finding::Empty,
         Ends::Zeros | Ends::Message | Ends::Unknown => Finding::Unknown,
     })

@@ -71,6 +71,7 @@ enum Checked {
     All,
     Checksums,
     ClosingMark,
+    Packing,
     Nothing,
 }
 
@@ -95,6 +96,9 @@ impl Found {
                 Some(Checked::ClosingMark) => {
                     Check::Skipped("it has its closing mark, and the rest is not read")
                 }
+                Some(Checked::Packing) => Check::Skipped(
+                    "it is not unpacked, so a dump in it may be cut off. With gzip or zstd that is checked",
+                ),
                 Some(Checked::Nothing) | None => {
                     Check::Skipped("it is encrypted, or its format is not known")
                 }
@@ -279,6 +283,7 @@ fn read(
         Finding::Whole | Finding::Empty => (Some(true), Some(Checked::All)),
         Finding::Unmarked => (Some(true), Some(Checked::Checksums)),
         Finding::Marked => (Some(true), Some(Checked::ClosingMark)),
+        Finding::Packed => (Some(true), Some(Checked::Packing)),
         Finding::Unknown => (Some(true), Some(Checked::Nothing)),
         Finding::Broken => (Some(false), None),
         Finding::OutOfTime if turn.is_first => return Ok(Check::Pending),

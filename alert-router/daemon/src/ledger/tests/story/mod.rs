@@ -10,12 +10,12 @@ use gjallarhorn_engine::{
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
-use super::episodes::{Episode, Episodes, Filter};
 use crate::config::Config;
 use crate::control::present::Live;
 use crate::explain::{Explanation, Question, Record};
 use crate::journal::retention::Keep;
 use crate::journal::{Entry, Store, rows};
+use crate::ledger::episodes::{Episode, Episodes, Filter};
 use crate::names::PREVIEW;
 use crate::time::{formatted, rfc3339};
 

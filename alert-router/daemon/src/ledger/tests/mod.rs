@@ -1,5 +1,7 @@
 use tempfile::TempDir;
 
+mod story;
+
 use super::*;
 use crate::journal::entry::{AlertRow, AttemptRow, DecisionRow, InboxRow, OutcomeRow};
 use crate::journal::{Entry, Store};
