@@ -3,6 +3,7 @@ typed:
   enabled: ["on", "true", "yes", "enabled"]
   disabled: ["off", "false", "no", "disabled"]
   severities: ["critical", "warning", "info"]
+  things: ["units", "mountpoints", "disks", "sensors", "datasets", "websites", "ups"]
   max_wait: 2592000
   named_times: {"0": "0s", "daily": "1d", "hourly": "1h", "weekly": "1w"}
   milliseconds: {"d": 86400000, "day": 86400000, "days": 86400000, "h": 3600000, "hour": 3600000, "hours": 3600000, "hr": 3600000, "hrs": 3600000, "m": 60000, "min": 60000, "mins": 60000, "minute": 60000, "minutes": 60000, "ms": 1, "s": 1000, "sec": 1000, "second": 1000, "seconds": 1000, "secs": 1000, "w": 604800000, "week": 604800000, "weeks": 604800000, "wk": 604800000, "y": 31536000000, "year": 31536000000, "years": 31536000000, "yr": 31536000000}
@@ -950,6 +951,12 @@ alerts:
     set: house
     file: disks
     host_label: instance
+    thing:
+      kind: disk
+      key: disks
+      label: alert_subject
+      labelled: false
+      wildcards: false
     tile: '{disk}: bad sectors'
     rules:
     - severity: warning
@@ -958,6 +965,12 @@ alerts:
     set: essential
     file: house
     host_label: instance
+    thing:
+      kind: mountpoint
+      key: mountpoints
+      label: alert_subject
+      labelled: false
+      wildcards: true
     tile: '{filesystem} has errors'
     placeholders:
       NODE: host_name
@@ -968,6 +981,12 @@ alerts:
     set: essential
     file: hosts
     host_label: instance
+    thing:
+      kind: disk
+      key: disks
+      label: alert_subject
+      labelled: false
+      wildcards: false
     tile: '{disk}: failing'
     rules:
     - severity: warning
@@ -1325,6 +1344,12 @@ alerts:
     set: essential
     file: hosts
     host_label: instance
+    thing:
+      kind: mountpoint
+      key: mountpoints
+      label: alert_subject
+      labelled: false
+      wildcards: true
     numbers:
       gibibytes:
         default: 20.0
@@ -1405,6 +1430,12 @@ alerts:
     set: essential
     file: hosts
     host_label: instance
+    thing:
+      kind: mountpoint
+      key: mountpoints
+      label: alert_subject
+      labelled: false
+      wildcards: true
     numbers:
       gibibytes:
         default: 2.0
@@ -1479,6 +1510,12 @@ alerts:
     set: essential
     file: hosts
     host_label: instance
+    thing:
+      kind: mountpoint
+      key: mountpoints
+      label: mountpoint
+      labelled: true
+      wildcards: true
     tile: '{filesystem} cannot be used'
     placeholders:
       NODE: host_name
@@ -1490,6 +1527,12 @@ alerts:
     set: essential
     file: hosts
     host_label: instance
+    thing:
+      kind: mountpoint
+      key: mountpoints
+      label: mountpoint
+      labelled: true
+      wildcards: true
     tile: '{filesystem} is read-only'
     placeholders:
       NODE: host_name
@@ -1501,6 +1544,12 @@ alerts:
     set: essential
     file: hosts
     host_label: instance
+    thing:
+      kind: mountpoint
+      key: mountpoints
+      label: alert_subject
+      labelled: false
+      wildcards: true
     numbers:
       percent:
         default: 5.0
@@ -1717,6 +1766,12 @@ alerts:
     set: essential
     file: host-health
     host_label: instance
+    thing:
+      kind: sensor
+      key: sensors
+      label: chip
+      labelled: true
+      wildcards: false
     numbers:
       degrees_below:
         default: 5.0
@@ -1781,6 +1836,12 @@ alerts:
     set: essential
     file: host-health
     host_label: instance
+    thing:
+      kind: unit
+      key: units
+      label: name
+      labelled: true
+      wildcards: true
     tile: '{name} fails'
     placeholders:
       UNIT: name
@@ -1969,6 +2030,12 @@ alerts:
   MainsLost:
     set: essential
     file: house
+    thing:
+      kind: ups
+      key: ups
+      label: ups
+      labelled: true
+      wildcards: false
     tile: power cut
     rules:
     - severity: critical
@@ -2676,6 +2743,12 @@ alerts:
   PortDown:
     set: essential
     file: house
+    thing:
+      kind: website
+      key: websites
+      label: target
+      labelled: true
+      wildcards: false
     tile: '{target} is down'
     rules:
     - severity: warning
@@ -3042,6 +3115,12 @@ alerts:
     set: house
     file: ipmi
     host_label: instance
+    thing:
+      kind: sensor
+      key: sensors
+      label: id
+      labelled: true
+      wildcards: false
     tile: '{type} has a fault'
     rules:
     - severity: warning
@@ -3096,6 +3175,12 @@ alerts:
     set: essential
     file: smart
     host_label: instance
+    thing:
+      kind: disk
+      key: disks
+      label: serial
+      labelled: true
+      wildcards: false
     numbers:
       errors:
         default: 2.0
@@ -3136,6 +3221,12 @@ alerts:
     set: essential
     file: smart
     host_label: instance
+    thing:
+      kind: disk
+      key: disks
+      label: serial
+      labelled: true
+      wildcards: false
     tile: '{disk}: failing'
     placeholders:
       NODE: host_name
@@ -3170,6 +3261,12 @@ alerts:
     set: essential
     file: smart
     host_label: instance
+    thing:
+      kind: disk
+      key: disks
+      label: serial
+      labelled: true
+      wildcards: false
     tile: '{disk}: gone'
     rules:
     - severity: warning
@@ -3197,6 +3294,12 @@ alerts:
     set: essential
     file: smart
     host_label: instance
+    thing:
+      kind: disk
+      key: disks
+      label: serial
+      labelled: true
+      wildcards: false
     numbers:
       celsius:
         default: 70.0
@@ -3262,6 +3365,12 @@ alerts:
     set: essential
     file: smart
     host_label: instance
+    thing:
+      kind: disk
+      key: disks
+      label: serial
+      labelled: true
+      wildcards: false
     numbers:
       percent:
         default: 90.0
@@ -3297,6 +3406,13 @@ alerts:
     set: essential
     file: smart
     host_label: instance
+    thing:
+      kind: disk
+      key: disks
+      label: serial
+      labelled: true
+      wildcards: false
+      count: sum by (job, instance, serial) (smart_disk_errors{kind!="cable"})
     tile: '{disk}: bad sectors'
     placeholders:
       NODE: host_name
@@ -3331,6 +3447,12 @@ alerts:
     set: essential
     file: smart
     host_label: instance
+    thing:
+      kind: disk
+      key: disks
+      label: serial
+      labelled: true
+      wildcards: false
     numbers:
       errors:
         default: 50.0
@@ -3360,6 +3482,12 @@ alerts:
     set: essential
     file: smart
     host_label: instance
+    thing:
+      kind: disk
+      key: disks
+      label: serial
+      labelled: true
+      wildcards: false
     numbers:
       asleep_days:
         default: 36.0
@@ -3683,6 +3811,12 @@ alerts:
   UpsBatteryLow:
     set: essential
     file: house
+    thing:
+      kind: ups
+      key: ups
+      label: ups
+      labelled: true
+      wildcards: false
     tile: battery nearly empty
     graph:
       title: Battery charge
@@ -3697,6 +3831,12 @@ alerts:
   UpsBatteryOld:
     set: essential
     file: house
+    thing:
+      kind: ups
+      key: ups
+      label: ups
+      labelled: true
+      wildcards: false
     tile: battery is worn out
     rules:
     - severity: warning
@@ -3704,6 +3844,12 @@ alerts:
   UpsNotProtecting:
     set: essential
     file: house
+    thing:
+      kind: ups
+      key: ups
+      label: ups
+      labelled: true
+      wildcards: false
     tile: protects nothing
     rules:
     - severity: warning
@@ -3712,6 +3858,12 @@ alerts:
     set: essential
     file: house
     host_label: instance
+    thing:
+      kind: ups
+      key: ups
+      label: ups
+      labelled: true
+      wildcards: false
     tile: UPS cannot be read
     rules:
     - severity: warning
@@ -3912,6 +4064,12 @@ alerts:
   WebsiteCertExpiring:
     set: essential
     file: house
+    thing:
+      kind: website
+      key: websites
+      label: target
+      labelled: true
+      wildcards: false
     numbers:
       days:
         default: 7.0
@@ -3946,6 +4104,12 @@ alerts:
   WebsiteDown:
     set: essential
     file: house
+    thing:
+      kind: website
+      key: websites
+      label: target
+      labelled: true
+      wildcards: false
     tile: '{target} is down'
     rules:
     - severity: warning
@@ -4559,6 +4723,12 @@ alerts:
     subject:
       kind: pool
       label: pool
+    thing:
+      kind: dataset
+      key: datasets
+      label: dataset
+      labelled: true
+      wildcards: false
     numbers:
       percent:
         default: 90.0

@@ -114,6 +114,8 @@ terms:
     )
     or ignoring (alertstate, alert_state, alert_id, alert_group, rules, severity, default_severity)
     100 * gjallarhorn:alert:state{%1,alert_state="fault",severity!="info",alertname!="AlertmanagerNotSending"} ^ 0
+  # The faults of the alerts %1 that the settings accept.
+  accepted: gjallarhorn:alert:accepted{alertname=~"%1"}
   firing: ALERTS{@host,alertstate="firing",alertname!~"Watchdog|InfoInhibitor",severity=~"%1"}
   # To be matched with a selected series: the alerts %1 that ring, with the further matchers %2. What they name is not green.
   ringing: ALERTS{alertstate="firing",severity=~"critical|warning",alertname=~"%1"%2}
@@ -295,7 +297,10 @@ terms:
     unless on (instance, serial) (smart_disk_failing or smart_disk_state{state="unsupported"} unless on (instance, serial) smart_disk_lacks_smartctl)
   smart_stopped: gjallarhorn_source_up{role="smart",source="timer"} == 0 and on (job, instance, role) gjallarhorn_role_expected == 1
   smart_seen: smart_disk_info and on (instance, serial) @seen(%1)
-  bad_sectors: smart_disk_errors_new{kind!="cable"} > 0 or smart_disk_errors{kind="pending"} > 0
+  bad_sectors: >-
+    (smart_disk_errors_new{kind!="cable"} > 0 or smart_disk_errors{kind="pending"} > 0)
+    unless on (serial) @accepted(SmartErrorsGrowing)
+  disk_failing: smart_disk_failing == 1 unless on (serial) @accepted(SmartDiskFailing)
   disk_errors: zfs_vdev_errors_total{type=~"read|write|checksum"} > 0 or zfs_disk_earlier_errors > 0
   # Pending and uncorrectable sectors are mostly the same ones, so the largest count is shown, as in the alerts.
   sectors: max by (instance, serial) (smart_disk_errors{@host,kind=~"reallocated|pending|uncorrectable|media"})

@@ -27,7 +27,7 @@ pool:
       when: >-
         zfs_vdev_state{state!="online"} == 1 unless on (instance, pool, vdev) zfs_vdev_aux{reason="spared"}
         or @disk_errors or zfs_disk_drops > 0
-        or zfs_disk_info and on (instance, serial) (smart_disk_failing == 1 or @bad_sectors)
+        or zfs_disk_info and on (instance, serial) (@disk_failing or @bad_sectors)
         or zfs_disk_info{serial!=""} and on (serial) @ringing(DiskFailing|DiskBadSectors)
         or zfs_disk_info{device!=""} and on (instance, device) @ringing(DiskFailing|DiskBadSectors)
         or zfs_pool_expected and on (instance, pool) @ringing(.*; ,vdev!="")
@@ -62,7 +62,7 @@ disk:
     - warning: failing
       mark: fails
       place: zfs_disk_info{device!=""} and on (instance, device) @ringing(DiskFailing)
-      when: smart_disk_failing == 1 or smart_disk_info and on (serial) @ringing(DiskFailing)
+      when: "@disk_failing or smart_disk_info and on (serial) @ringing(DiskFailing)"
     - warning: bad sectors
       place: zfs_disk_info{device!=""} and on (instance, device) @ringing(DiskBadSectors)
       when: "@bad_sectors or smart_disk_info and on (serial) @ringing(DiskBadSectors|SmartErrorsGrowing)"
@@ -85,6 +85,7 @@ disk:
         @smart_unread or @smart_seen(SmartReadingOld)
         or smart_disk_info and on (instance) gjallarhorn_source_up{source=~"pool_stats|timer"} == 0
         or (smart_disk_info or @disks) unless on () @proven
+    - {healthy: accepted, colour: blue, when: 'smart_disk_info and on (serial) @accepted(.*)'}
     - {healthy: old errors, colour: blue, when: "@smart_seen(SmartErrorsOld)"}
     # Nothing would warn before such a disk fails.
     - {healthy: no SMART, colour: grey, when: '(@disks or smart_disk_info) unless on (instance, serial) smart_disk_failing'}
@@ -164,7 +165,7 @@ host:
     - warning: weak power supply
       when: '@scraped(rpi_throttle_active{condition="under_voltage"} == 1) or @ringing(PiUnderVoltage)'
     - {warning: too hot, when: "@ringing(HostTooHot|PiTooHot)"}
-    - {warning: disk fault, when: "@scraped((smart_disk_failing == 1 or @bad_sectors)) unless on (instance, serial) zfs_disk_info"}
+    - {warning: disk fault, when: "@scraped((@disk_failing or @bad_sectors)) unless on (instance, serial) zfs_disk_info"}
     - {warning: member down, when: '@with_host(@scrapes) and on (host) label_join(@members_down, "host", "", "node")'}
     - {warning: partly up, when: "@scrapes == 0"}
     - {unknown: not all is read, when: "@unread(host|smart|pi) or @smart_unread unless on (instance, serial) zfs_disk_info"}
@@ -195,11 +196,12 @@ ups:
   alerts: '@alarms(ups!="") or @alarms(alertname=~"%1")'
   findings:
     # A UPS that measures its battery is on battery on purpose.
-    - {warning: power cut, when: '@ups(OB) == 1 unless on (ups) house_ups_status{status="CAL"} == 1'}
-    - {warning: switched off, when: "@ups(OFF) == 1"}
-    - {warning: overloaded, when: "@ups(OVER) == 1"}
-    - {warning: on bypass, when: "@ups(BYPASS) == 1"}
+    - {warning: power cut, when: '@ups(OB) == 1 unless on (ups) (house_ups_status{status="CAL"} == 1 or @accepted(MainsLost))'}
+    - {warning: switched off, when: "@ups(OFF) == 1 unless on (ups) @accepted(UpsNotProtecting)"}
+    - {warning: overloaded, when: "@ups(OVER) == 1 unless on (ups) @accepted(UpsNotProtecting)"}
+    - {warning: on bypass, when: "@ups(BYPASS) == 1 unless on (ups) @accepted(UpsNotProtecting)"}
     - {unknown: no data}
+    - {healthy: accepted, colour: blue, when: "(house_ups_up or @ups(OB)) and on (ups) @accepted(Ups.*|MainsLost)"}
     - {healthy: mains, when: house_ups_status or network_ups_tools_ups_status or nut_ups_status}
 
 # A website or a port. It works if one exporter reaches it.
@@ -212,9 +214,10 @@ website:
     or @sites
   alerts: '@alarms(target!="",instance="")'
   findings:
-    - {warning: down, when: "max by (target) (@scraped(@sites)) == 0"}
-    - {unknown: login only, when: "@scraped(house_website_login_only)"}
+    - {warning: down, when: "max by (target) (@scraped(@sites)) == 0 unless on (target) @accepted(WebsiteDown|PortDown)"}
+    - {unknown: login only, when: "@scraped(house_website_login_only) unless on (target) @accepted(WebsiteDown)"}
     - {unknown: no data}
+    - {healthy: accepted, colour: blue, when: "@accepted(WebsiteDown|PortDown)"}
     - {healthy: up, when: "@scraped(@sites) == 1"}
 
 # The gateway, the internet and DNS work if one of their targets answers.

@@ -889,15 +889,17 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'See how it fails, on the host that watches it: `gjallarhorn-exporter explain house`. An error 502 or 503 comes from the ingress: its pod does not run.'
+      action: 'See how it fails, on the host that watches it: `gjallarhorn-exporter explain house`. Then read the log of its service or pod. An error 502 or 503 often comes from a proxy whose app does not run.'
       condition: house_probe_success{layer="web"} == 0
-      description: It does not answer, or answers with an error.
+      description: It does not answer, or answers with an error or without the text that you expect.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="WebsiteDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{ $labels.target }}: website alert cleared'
+      over: '{{ $labels.target }}: {{ if match "[.:]" $labels.target }}website {{ end }}alert cleared'
       runbook_url: /runbooks/WebsiteDown
       summary: |-
         {{ $status := 0.0 }}{{ range query (printf `max(house_website_status{target=%q}) >= 400` $labels.target) }}{{ $status = .Value }}{{ end -}}
-        {{ $labels.target }}: website {{ if $status }}answers with the error {{ $status }}{{ else }}does not work{{ end }}. {{ if eq $status 401.0 403.0 }}Are its files there, or is a login new?{{ else }}Check its pod and the ingress{{ end }}
+        {{ $labels.target }}:{{ if match "[.:]" $labels.target }} website{{ end }} {{ if $status }}answers with the error {{ $status }}
+        {{- else if query (printf `max(house_website_status{target=%q}) < 300 unless on () max(house_probe_success{target=%q}) == 1` $labels.target $labels.target) }}answers without its text
+        {{- else }}does not work{{ end }}. {{ if eq $status 401.0 403.0 }}Are its files there, or is a login new?{{ else }}Check its service or pod{{ end }}
 
   # PortDown, from rules/source/essential/house.yaml
   - alert: PortDown

@@ -483,6 +483,7 @@ groups:
         {{- else }}{{ if query (printf `smart_disk_info{serial=%q,device=~"megaraid.*"}` $labels.serial) -}}
         have the RAID controller rebuild it on{{ else }}copy what is on it to{{ end }} a new disk{{ end }}.
       condition: smart_disk_errors_new{kind!="cable"} > 0 or smart_disk_errors{kind="pending"} > 0
+      count: '{{ range query (printf `sum(smart_disk_errors{instance=%q,serial=%q,kind!="cable"})` $labels.instance $labels.serial) }}{{ printf "%.0f" .Value }}{{ end }}'
       description: |-
         The disk cannot read some sectors, or has counted new errors within three days
         {{- range $place, $count := query (printf `smart_disk_errors{instance=%q,serial=%q,kind!="cable"} > 0` $labels.instance $labels.serial) | sortByLabel "kind" }}

@@ -22,10 +22,10 @@ tests:
           - exp_labels: {severity: warning, target: wiki}
             exp_annotations:
               evidence: "fault 2520 2520 WebsiteDown/warning/wiki\ninterval 60"
-              summary: "wiki: website answers with the error 502. Check its pod and the ingress"
-              over: "wiki: website alert cleared"
-              action: "See how it fails, on the host that watches it: `gjallarhorn-exporter explain house`. An error 502 or 503 comes from the ingress: its pod does not run."
-              description: It does not answer, or answers with an error.
+              summary: "wiki: answers with the error 502. Check its service or pod"
+              over: "wiki: alert cleared"
+              action: "See how it fails, on the host that watches it: `gjallarhorn-exporter explain house`. Then read the log of its service or pod. An error 502 or 503 often comes from a proxy whose app does not run."
+              description: It does not answer, or answers with an error or without the text that you expect.
               condition: 'house_probe_success{layer="web"} == 0'
               runbook_url: /runbooks/WebsiteDown
 

@@ -64,8 +64,8 @@ tests:
               <<: &scrape_failing
                 over: "odin: smartctl, failing scrape alert cleared"
                 action: >-
-                  The targets page of Prometheus (`/targets`) has the error. Start the exporter, or
-                  remove the target from `prometheus.yml`.
+                  The targets page of Prometheus (`/targets`) has the error. Start the program. If it is gone for good,
+                  remove its target: with `setup --remove`, or from `prometheus.yml`.
                 description: "Prometheus has had no metrics from this target for 15 min."
                 condition: 'max by (job, instance) (up{job!~".*gjallarhorn-.*|kube-(controller-manager|scheduler|proxy|etcd)"}) == 0 unless on (job) up{job=~"kubelet|apiserver"} == 1'
                 runbook_url: "/runbooks/ScrapeFailing"

@@ -219,12 +219,11 @@ tests:
             exp_annotations:
               evidence: "fault 4500 4500 WebsiteDown/warning/cloud.example.org\ninterval 30"
               <<: &website
-                summary: "cloud.example.org: website does not work. Check its pod and the ingress"
+                summary: "cloud.example.org: website does not work. Check its service or pod"
                 over: "cloud.example.org: website alert cleared"
                 action: >-
-                  See how it fails, on the host that watches it: `gjallarhorn-exporter explain house`. An error 502 or 503 comes from the ingress: its pod does not
-                  run.
-                description: It does not answer, or answers with an error.
+                  See how it fails, on the host that watches it: `gjallarhorn-exporter explain house`. Then read the log of its service or pod. An error 502 or 503 often comes from a proxy whose app does not run.
+                description: It does not answer, or answers with an error or without the text that you expect.
                 condition: 'house_probe_success{layer="web"} == 0'
                 runbook_url: /runbooks/WebsiteDown
       - {alertname: GatewayDown, eval_time: 30m, exp_alerts: []}

@@ -24,6 +24,7 @@ back_up_databases() {
   mkdir -p "$srv/dumps"
   for minutes in 1120 760 400 40; do
     dump=$srv/dumps/postgres-$(date -d "$minutes minutes ago" +%Y%m%d-%H%M).dump
+    echo PGDMP >"$dump"
     truncate --size "$((840000 - minutes))KB" "$dump"
     touch -d "$minutes minutes ago" "$dump"
   done

@@ -11,6 +11,7 @@
 //!
 //! The pages and the installer build on this crate, and it knows neither.
 
+pub mod accept;
 pub mod access;
 pub mod api;
 pub mod catalogue;

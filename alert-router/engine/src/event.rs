@@ -93,6 +93,14 @@ pub enum Event {
         /// The end of the work. A time that has passed ends it now.
         until: Timestamp,
     },
+    /// The same for a name that nothing has now. It gets no notice, which would say that alerts are
+    /// held.
+    UnknownMaintenance {
+        /// The name.
+        host: String,
+        /// The end of the work.
+        until: Timestamp,
+    },
     /// Alertmanager's API no longer lists these alerts, although it gets alerts. It has never
     /// reported their end, for example because it was restarted.
     Gone {
@@ -238,7 +246,7 @@ impl Event {
             Self::TableFull => "table-full",
             Self::ClockSet { .. } => "clock-set",
             Self::Resumed { .. } => "resumed",
-            Self::Maintenance { .. } => "maintenance",
+            Self::Maintenance { .. } | Self::UnknownMaintenance { .. } => "maintenance",
             Self::Gone { .. } => "gone",
             Self::Listed { .. } => "listed",
             Self::Reported { .. } => "reported",

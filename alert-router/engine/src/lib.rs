@@ -140,7 +140,7 @@ pub use fault::{Fault, Part};
 pub use hold::{Held, Why, in_past_tense};
 pub use intake::{Admission, WEBHOOK_BYTES};
 pub use labels::identity::Identity;
-pub use names::{AlertKey, AttemptId, DeliveryId, GroupId, TargetName};
+pub use names::{AlertKey, AttemptId, DeliveryId, GroupId, TargetName, WHOLE_HOUSE};
 pub use notification::{Digest, Kind, Notification, NotifiedGroup};
 pub use old_journals::{Format1Event, read_old_event};
 pub use partner::{PartnerReport, PartnerTarget, PartnerView};

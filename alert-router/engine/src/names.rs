@@ -6,6 +6,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::time::Timestamp;
 
+/// The name of a maintenance that holds what those of all other names would.
+pub const WHOLE_HOUSE: &str = "all";
+
 /// The configured name of a target, for example `discord-home`. Each mail recipient is a target.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(transparent)]

@@ -38,6 +38,9 @@ pub(crate) struct MaintenanceOrder {
     /// Of two orders, the one with the higher version counts.
     pub(crate) version: i64,
     pub(crate) until: Timestamp,
+    /// Nothing had its name, so it gets no notice.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_unknown: bool,
 }
 
 /// What a person last said about working on a group.

@@ -124,12 +124,16 @@ pub struct SetupOptions {
     /// does not resolve
     #[arg(value_name = "HOST", value_delimiter = ',')]
     pub hosts: Vec<String>,
-    /// Stop monitoring this host, or with HOST:19137 or HOST:19138 only that exporter; may be
-    /// repeated
+    /// Have Prometheus scrape an application, such as loki=odin:3100; may be repeated
+    #[arg(long, value_name = "NAME=HOST:PORT")]
+    pub scrape: Vec<String>,
+    /// Stop monitoring this host or application, or with HOST:19137 or HOST:19138 only that
+    /// exporter; may be repeated
     #[arg(long, value_name = "HOST", value_delimiter = ',')]
     pub remove: Vec<String>,
-    /// Add the hosts although their exporters do not answer now, or only with TLS or a password
-    #[arg(long, requires = "hosts")]
+    /// Add the hosts and applications although they do not answer now, or only with TLS or a
+    /// password
+    #[arg(long)]
     pub skip_check: bool,
     /// URL at which your phone reaches this router, for the buttons in a message [default: by this
     /// machine's address]
@@ -146,7 +150,7 @@ pub struct SetupOptions {
     #[arg(long, value_name = "FILE", requires = "partner")]
     pub token_file: Option<PathBuf>,
     /// Only report when the router on HOST stops answering; needs no Prometheus here
-    #[arg(long, value_name = "HOST", conflicts_with_all = ["hosts", "remove", "partner"])]
+    #[arg(long, value_name = "HOST", conflicts_with_all = ["hosts", "scrape", "remove", "partner"])]
     pub witness: Option<String>,
     /// The flags of each kind of target.
     #[command(flatten)]

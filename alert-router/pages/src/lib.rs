@@ -65,8 +65,14 @@ impl Controls {
         if time < SHORT_MAINTENANCE {
             self.shared.compare_with_alertmanager().await;
         }
+        let is_unknown = !time.is_zero() && self.hosts().await.lacks(&host);
+
         let until = self.shared.clock.now().after(time);
-        self.events.apply(Event::Maintenance { host, until }).await
+        let event = match is_unknown {
+            true => Event::UnknownMaintenance { host, until },
+            false => Event::Maintenance { host, until },
+        };
+        self.events.apply(event).await
     }
 
     /// The hosts that are known.

@@ -1,4 +1,4 @@
-//! Asks a server only for the head of its response and its certificate, which may be expired or not
+//! Asks a server for the beginning of its response and its certificate, which may be expired or not
 //! trusted. It does not matter who answers, so the request must have no password.
 
 use std::convert::identity;
@@ -12,7 +12,7 @@ use tokio::time::Instant;
 use crate::client::boxed;
 use crate::error::Error;
 use crate::message::Request;
-use crate::route::Route;
+use crate::route::{Route, within};
 use crate::settings::Settings;
 use crate::tls::Tls;
 
@@ -24,6 +24,8 @@ pub struct Probed {
     pub headers: HeaderMap,
     /// Its certificate (DER), if it has TLS. Nothing of it is checked.
     pub certificate: Option<Vec<u8>>,
+    /// The beginning of the body.
+    pub body: Vec<u8>,
 }
 
 impl fmt::Debug for Probed {
@@ -34,13 +36,15 @@ impl fmt::Debug for Probed {
     }
 }
 
-/// Sends a request on a new connection, without a proxy. The body of the response is not read.
+/// Sends a request on a new connection, without a proxy. Only the first `body_bytes` of the
+/// response's body are read.
 ///
 /// # Errors
 /// As [`crate::Client::send`].
 pub fn probe(
     request: Request,
     timeout: Duration,
+    body_bytes: usize,
 ) -> impl Future<Output = Result<Probed, Error>> + Send {
     boxed(request.peer.to_string(), async move {
         let (deadline, seen) = (Instant::now() + timeout, Arc::new(OnceLock::new()));
@@ -52,11 +56,18 @@ pub fn probe(
         };
 
         let route = Route::new(&request, &settings, &tls, identity).await?;
-        let response = route.send(request, deadline).await?;
+        let mut response = route.send(request, deadline).await?;
+        let mut body = Vec::new();
+        while body.len() < body_bytes
+            && let Some(chunk) = within(deadline, response.chunk()).await?
+        {
+            body.extend_from_slice(&chunk[..chunk.len().min(body_bytes - body.len())]);
+        }
         Ok(Probed {
             status: response.status().as_u16(),
             headers: response.headers().clone(),
             certificate: seen.get().cloned(),
+            body,
         })
     })
 }

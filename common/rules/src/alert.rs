@@ -13,6 +13,8 @@ use crate::source::{Alert, Group};
 use crate::template::Names;
 use crate::{INTERVAL, URGENT_INTERVAL};
 
+/// The label of a check with the lasting name of its thing.
+pub(crate) const SUBJECT: &str = "alert_subject";
 /// The most characters of the expression in the annotation `condition`.
 const LONGEST_CONDITION: usize = 300;
 
@@ -172,11 +174,7 @@ fn check(group: &Group, alert: &Alert, values: &Values, names: &mut Names) -> Re
         );
     }
     if let Some(subject) = &alert.subject {
-        let subject = bracketed(&format!("1, {}", names.fill(subject)?));
-        fault = format!(
-            "{}\n* on ({labels}) group_left (alert_subject) topk by ({labels}) {subject} ^ 0",
-            bracketed(&fault)
-        );
+        fault = with_subject(&fault, &labels, &names.fill(subject)?);
     }
     let mut seen = current.clone();
     if let Some(unproven) = &alert.unproven {
@@ -228,6 +226,15 @@ fn check(group: &Group, alert: &Alert, values: &Values, names: &mut Names) -> Re
         labels,
         ..Rule::default()
     })
+}
+
+/// Gives each fault the label [`SUBJECT`] from the series `subject` that has the same `labels`.
+pub(crate) fn with_subject(fault: &str, labels: &str, subject: &str) -> String {
+    format!(
+        "{}\n* on ({labels}) group_left ({SUBJECT}) topk by ({labels}) {} ^ 0",
+        bracketed(fault),
+        bracketed(&format!("1, {subject}"))
+    )
 }
 
 /// Finds what has just come back after a short answer, or has been away for most of an hour. Its

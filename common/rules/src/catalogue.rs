@@ -9,7 +9,7 @@ use anyhow::{Context, Result, ensure};
 use gjallarhorn_text::duration::{NAMED, UNITS};
 use serde::{Deserialize, Serialize};
 
-use crate::alert::{self, Values};
+use crate::alert::{self, SUBJECT, Values};
 use crate::shown::{Graph, Placeholder};
 use crate::source::{self, SEVERITIES};
 
@@ -30,6 +30,19 @@ const SUFFIXES: &[(&str, &[&str])] = &[
     ("seconds", &["seconds", "sec", "s"]),
     ("times", &["times", "x"]),
 ];
+
+/// The keys of the settings for things. Each is the name of its kind, or the plural of that.
+pub const KEYS_OF_THINGS: &[&str] = &[
+    "units",
+    "mountpoints",
+    "disks",
+    "sensors",
+    "datasets",
+    "websites",
+    "ups",
+];
+/// The kinds of things in whose names `*` works.
+const WITH_WILDCARDS: &[&str] = &["unit", "mountpoint"];
 
 /// The words that switch an alert on.
 pub const ON: &[&str] = &["on", "true", "yes", "enabled"];
@@ -59,6 +72,9 @@ pub struct Alert {
     /// Whether it is about a pool or a backup.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub subject: Option<Subject>,
+    /// The unit, disk or other thing that its message names.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub thing: Option<Thing>,
     /// The numbers that can be set, by their names.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub numbers: BTreeMap<String, Number>,
@@ -100,6 +116,24 @@ pub struct Subject {
     pub kind: String,
     /// The label with its name.
     pub label: String,
+}
+
+/// The one thing that the message of an alert names.
+#[derive(Clone, Debug, Deserialize, Serialize)]
+pub struct Thing {
+    /// `unit`, `mountpoint`, `disk`, `sensor`, `dataset`, `website` or `ups`.
+    pub kind: String,
+    /// The key of the settings for such things.
+    pub key: String,
+    /// The label of the alert's check that has its name.
+    pub label: String,
+    /// Whether the alert has that label too. Only then can a thing have a rule of its own.
+    pub labelled: bool,
+    /// Whether `*` works in a name.
+    pub wildcards: bool,
+    /// The expression for the number of its errors, if a user can accept them by that.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub count: Option<String>,
 }
 
 /// A number that can be set.
@@ -155,7 +189,7 @@ impl Catalogue {
             yaml_serde::to_string(self)?,
         );
         Ok(format!(
-            "{HEADER}typed:\n  enabled: {ON:?}\n  disabled: {OFF:?}\n  severities: {SEVERITIES:?}\n  \
+            "{HEADER}typed:\n  enabled: {ON:?}\n  disabled: {OFF:?}\n  severities: {SEVERITIES:?}\n  things: {KEYS_OF_THINGS:?}\n  \
              max_wait: {MAX_WAIT}\n  named_times: {named:?}\n  milliseconds: {units:?}\n{alerts}"
         ))
     }
@@ -181,6 +215,11 @@ impl Catalogue {
                 let template =
                     template(group, source, alert).with_context(|| source.name.clone())?;
                 alert.rules.push(template);
+                ensure!(
+                    alert.thing.is_none() || alert.rules.len() == 1,
+                    "{}: an alert with two severities cannot have `settings.thing`",
+                    source.name
+                );
             }
         }
         Ok(())
@@ -196,6 +235,7 @@ fn describe(set: &str, file: &str, source: &source::Alert) -> Result<Alert> {
         needed,
         followed_by,
         backup_label,
+        thing,
     } = source.settings.clone();
     let label = |name: &str| {
         source
@@ -237,6 +277,7 @@ fn describe(set: &str, file: &str, source: &source::Alert) -> Result<Alert> {
         file,
         host_label,
         subject,
+        thing: thing.map(|one| self::thing(source, one)).transpose()?,
         numbers,
         threshold,
         hint,
@@ -248,6 +289,27 @@ fn describe(set: &str, file: &str, source: &source::Alert) -> Result<Alert> {
         placeholders: source.placeholders.clone(),
         host_data: source.host_data.clone(),
         rules: Vec::new(),
+    })
+}
+
+fn thing(alert: &source::Alert, thing: source::Thing) -> Result<Thing> {
+    let source::Thing { kind, label, count } = thing;
+    let mut keys = KEYS_OF_THINGS.iter();
+    let key = keys.find(|key| **key == kind || key.strip_suffix('s') == Some(&kind));
+    let key = key.with_context(|| format!("`{kind}` is no kind of thing"))?;
+
+    let labelled = alert.identity.iter().flatten().any(|one| *one == label);
+    ensure!(
+        labelled || (label == SUBJECT && alert.subject.is_some()),
+        "its check has no label `{label}`"
+    );
+    Ok(Thing {
+        wildcards: WITH_WILDCARDS.contains(&kind.as_str()),
+        kind,
+        key: (*key).to_owned(),
+        label,
+        labelled,
+        count,
     })
 }
 

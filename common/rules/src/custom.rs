@@ -9,15 +9,17 @@ use std::collections::BTreeMap;
 use anyhow::{Context, Result};
 use sha2::{Digest as _, Sha256};
 
+use crate::accepted::Accepted;
 use crate::catalogue::{Alert, Catalogue, Template};
 use crate::file::File;
+use crate::filter::Filter;
 use crate::memory::{CHECK, KEY, LASTED, OPEN, STATE, VALUE, with_state};
 use crate::rule::Rule;
 use crate::settings::{Case, SEVERITIES, Scope, Settings};
 use crate::span::Span;
 
 /// The recorded series that shows the settings in force. Its labels are `alertname`, `severity`,
-/// `setting`, and `host`, `pool` or `backup`.
+/// `setting`, and `host`, `pool`, `backup` or `thing`.
 pub const SETTING: &str = "gjallarhorn:alert:setting";
 /// The label with the shipped severity, on an alert that has another one.
 pub const DEFAULT_SEVERITY: &str = "default_severity";
@@ -44,7 +46,7 @@ pub fn rule_file(
         return Ok(None);
     }
     let mut changed = changed(catalogue, settings);
-    changed.retain(|_, (alert, _)| alert.set == set && alert.file == file);
+    changed.retain(|_, (alert, ..)| alert.set == set && alert.file == file);
     if changed.is_empty() {
         return Ok(Some(original.to_owned()));
     }
@@ -62,16 +64,19 @@ pub(crate) fn is_wanted(catalogue: &Catalogue, settings: &Settings, set: &str, f
     own.any(|(name, alert)| settings.includes(alert) || settings.alerts.contains_key(name))
 }
 
-/// Alerts with their cases, by their names.
-pub(crate) type Changed<'a> = BTreeMap<&'a str, (&'a Alert, Vec<Case>)>;
+/// Alerts with their cases and their accepted faults, by their names.
+pub(crate) type Changed<'a> = BTreeMap<&'a str, (&'a Alert, Vec<Case>, Option<Accepted<'a>>)>;
 
 /// The alerts that are off, or not as they are shipped.
 pub(crate) fn changed<'a>(catalogue: &'a Catalogue, settings: &Settings) -> Changed<'a> {
     let mut changed = Changed::new();
     for (name, alert) in &catalogue.alerts {
         let cases = settings.cases(name, alert);
-        if !matches!(&cases[..], [only] if only.is_on && !only.values.changes_something()) {
-            changed.insert(name, (alert, cases));
+        let accepted = Accepted::of(settings, name, alert);
+        if accepted.is_some()
+            || !matches!(&cases[..], [only] if only.is_on && !only.values.changes_something())
+        {
+            changed.insert(name, (alert, cases, accepted));
         }
     }
     changed
@@ -105,7 +110,7 @@ pub(crate) fn change_group(original: &[Rule], changed: &Changed<'_>) -> Result<V
             .as_ref()
             .or(rule.labels.get("alertname"))
             .map_or("", String::as_str);
-        let Some((alert, cases)) = changed.get(name) else {
+        let Some((alert, cases, accepted)) = changed.get(name) else {
             let mut rule = rule.clone();
             if rule.record.as_deref() == Some(STATE) && !switched_off.is_empty() {
                 let ended = with_state(
@@ -130,21 +135,54 @@ pub(crate) fn change_group(original: &[Rule], changed: &Changed<'_>) -> Result<V
         });
         if rule.record.as_deref() == Some(CHECK) {
             let (on, off): (Vec<_>, Vec<_>) = copies.partition(|copy| copy.case.is_on);
-            switched_off.extend(off.iter().map(|copy| copy.own(OPEN)));
+            let off = off.iter().filter(|copy| copy.has_rule());
+            switched_off.extend(off.map(|copy| copy.own(OPEN)));
+            if on.is_empty() {
+                continue;
+            }
             let expr = on
                 .iter()
                 .map(|copy| copy.observed(&rule.expr))
                 .collect::<Vec<_>>()
                 .join("\nor\n");
-            rules.extend((!on.is_empty()).then(|| Rule {
+            let expr = accepted.iter().fold(expr, |expr, all| all.check(expr));
+            rules.push(Rule {
                 expr,
                 ..rule.clone()
-            }));
+            });
+            rules.extend(accepted.iter().map(Accepted::record));
+            switched_off.extend(accepted.iter().map(Accepted::open));
         } else {
             rules.extend(copies.flat_map(|copy| copy.rules(rule)));
+            rules.extend(accepted.iter().map(|all| {
+                let words = all.words();
+                setting(
+                    name,
+                    template,
+                    [("setting", "accepted"), ("accepted", &words)],
+                )
+            }));
         }
     }
     Ok(rules)
+}
+
+/// The rule that records a setting of an alert.
+fn setting<'a>(
+    name: &'a str,
+    template: &'a Template,
+    labels: impl IntoIterator<Item = (&'a str, &'a str)>,
+) -> Rule {
+    let own = [("alertname", name), ("severity", &template.severity)];
+    let labels = own.into_iter().chain(labels);
+    Rule {
+        record: Some(SETTING.to_owned()),
+        expr: "vector(1)".to_owned(),
+        labels: labels
+            .map(|(name, value)| (name.into(), value.into()))
+            .collect(),
+        ..Rule::default()
+    }
 }
 
 /// One rule of an alert, for one case.
@@ -155,82 +193,34 @@ pub(crate) struct Variant<'a> {
     pub(crate) case: &'a Case,
 }
 
-/// A condition on a label.
-struct Filter<'a> {
-    label: &'a str,
-    /// A regular expression in quotes.
-    pattern: String,
-    is_negated: bool,
-}
-
-impl<'a> Filter<'a> {
-    /// `None` for a scope without limits. `format` has `NAMES` in place of the names.
-    fn of(label: Option<&'a String>, scope: &Scope, format: &str) -> Option<Filter<'a>> {
-        let names = match scope {
-            Scope::Named(name) => std::slice::from_ref(name),
-            Scope::Others(names) => names,
-        };
-        let escape = |letter: char| {
-            if r"\.+*?()|[]{}^$".contains(letter) {
-                format!("\\{letter}")
-            } else {
-                letter.into()
-            }
-        };
-        let escaped: Vec<String> = names
-            .iter()
-            .map(|name| name.chars().map(escape).collect())
-            .collect();
-        let pattern = format
-            .replace("NAMES", &escaped.join("|"))
-            .replace('\\', r"\\")
-            .replace('"', "\\\"");
-        let label = label.filter(|_| !names.is_empty())?;
-        Some(Filter {
-            label,
-            pattern: format!("\"{pattern}\""),
-            is_negated: scope.name().is_none(),
-        })
-    }
-
-    fn matcher(&self) -> String {
-        format!(
-            ",{}{}{}",
-            self.label,
-            if self.is_negated { "!~" } else { "=~" },
-            self.pattern
-        )
-    }
-
-    /// An expression has no matchers, so the series that match get a label for a moment.
-    fn apply(&self, expr: &str) -> String {
-        let Filter {
-            label,
-            pattern,
-            is_negated,
-        } = self;
-        format!(
-            "label_replace(label_replace(\n{expr},\n\"alert_scope\", \"1\", \"{label}\", {pattern})\n\
-             {} on (alert_scope) vector(1), \"alert_scope\", \"\", \"\", \"\")",
-            if *is_negated { "and" } else { "unless" }
-        )
-    }
-}
-
 impl Variant<'_> {
-    fn filters(&self) -> impl Iterator<Item = Filter<'_>> {
+    /// The conditions for the series of its check, or only those for the series of its alert.
+    fn filters(&self, of_check: bool) -> impl Iterator<Item = Filter<'_>> {
         let host = Filter::of(
             self.alert.host_label.as_ref(),
             &self.case.host,
             "(?i)(NAMES)([.:].*)?",
         );
         let label = self.alert.subject.as_ref().map(|subject| &subject.label);
-        host.into_iter()
-            .chain(Filter::of(label, &self.case.subject, "NAMES"))
+        let subject = Filter::of(label, &self.case.subject, "NAMES");
+
+        let thing = self.alert.thing.as_ref();
+        let label = thing
+            .filter(|thing| of_check || thing.labelled)
+            .map(|thing| &thing.label);
+        let except = Scope::Others(self.case.except.clone());
+        let things = [&self.case.thing, &except].map(|scope| Filter::of(label, scope, "NAMES"));
+        [host, subject].into_iter().chain(things).flatten()
+    }
+
+    /// A thing that no label of the alert names shares the alerting rule of the other things.
+    fn has_rule(&self) -> bool {
+        let thing = self.alert.thing.as_ref();
+        self.case.thing.name().is_none() || thing.is_some_and(|thing| thing.labelled)
     }
 
     fn matchers(&self) -> String {
-        self.filters().map(|filter| filter.matcher()).collect()
+        self.filters(false).map(|filter| filter.matcher()).collect()
     }
 
     /// The selector for the recorded series of this case.
@@ -281,9 +271,9 @@ impl Variant<'_> {
         self.scoped(expr)
     }
 
-    /// Keeps of an expression what is about the hosts, pools or backups of this case.
+    /// Keeps of an expression what is about the hosts, pools, backups and things of this case.
     pub(crate) fn scoped(&self, expr: String) -> String {
-        self.filters()
+        self.filters(true)
             .fold(expr, |expr, filter| filter.apply(&expr))
     }
 
@@ -312,6 +302,9 @@ impl Variant<'_> {
     fn rules(&self, original: &Rule) -> Vec<Rule> {
         let severity = self.severity();
         let mut rules = vec![self.record()];
+        if !self.has_rule() {
+            return rules;
+        }
         for other in SEVERITIES
             .into_iter()
             .filter(|other| self.case.values.severity.is_some() && *other != severity)
@@ -348,11 +341,6 @@ impl Variant<'_> {
 
     fn record(&self) -> Rule {
         let words = self.case.words(self.alert);
-        let labels = [
-            ("alertname", self.name),
-            ("severity", &self.template.severity),
-            ("setting", &words),
-        ];
         let host = self.case.host.name().map(|name| ("host", name));
         let subject = self
             .alert
@@ -360,17 +348,9 @@ impl Variant<'_> {
             .as_ref()
             .map(|subject| subject.kind.as_str())
             .zip(self.case.subject.name());
-        let labels = labels
-            .into_iter()
-            .chain(host)
-            .chain(subject)
-            .map(|(name, value)| (name.into(), value.into()));
-        Rule {
-            record: Some(SETTING.to_owned()),
-            expr: "vector(1)".to_owned(),
-            labels: labels.collect(),
-            ..Rule::default()
-        }
+        let thing = self.case.thing.name().map(|name| ("thing", name));
+        let labels = [Some(("setting", words.as_str())), host, subject, thing];
+        setting(self.name, self.template, labels.into_iter().flatten())
     }
 
     fn alerting(&self, original: &Rule, severity: &str, expr: String) -> Rule {

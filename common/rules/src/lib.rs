@@ -9,10 +9,12 @@
 //! those rules, and [`joined`] the files for a monitoring host. The [`plain`] rules come from the
 //! same sources.
 
+pub mod accepted;
 mod alert;
 pub mod catalogue;
 pub mod custom;
 mod file;
+mod filter;
 pub mod joined;
 mod layout;
 mod memory;

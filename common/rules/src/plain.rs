@@ -2,11 +2,13 @@
 
 use anyhow::{Context, Result};
 
+use crate::accepted::Accepted;
+use crate::alert::{SUBJECT, with_subject};
 use crate::catalogue::Catalogue;
 use crate::custom::{DEFAULT_SEVERITY, Variant};
 use crate::file::{File, Group};
 use crate::rule::Rule;
-use crate::settings::Settings;
+use crate::settings::{Scope, Settings};
 use crate::template::Names;
 use crate::{layout, source};
 
@@ -59,6 +61,7 @@ fn cases(
     let template = templates
         .find(|template| template.severity == source.labels.severity)
         .context("its severity is not in the catalogue")?;
+    let accepted = Accepted::of(settings, name, alert);
     let mut rules = Vec::new();
     for case in settings.cases(name, alert).iter().filter(|case| case.is_on) {
         let variant = Variant {
@@ -67,22 +70,44 @@ fn cases(
             template,
             case,
         };
-        rules.push(rule(group, source, &variant)?);
+        rules.push(rule(group, source, &variant, accepted.as_ref())?);
     }
     Ok(rules)
 }
 
-fn rule(group: &source::Group, alert: &source::Alert, variant: &Variant<'_>) -> Result<Rule> {
+fn rule(
+    group: &source::Group,
+    alert: &source::Alert,
+    variant: &Variant<'_>,
+    accepted: Option<&Accepted<'_>>,
+) -> Result<Rule> {
     let wait = crate::span::Span(variant.wait());
     let mut names = names(group, alert)?;
     names.set("for", wait.words());
     for (name, value) in variant.numbers() {
         names.set(name, value.to_string());
     }
-    let expr = names.fill(alert.plain.as_ref().unwrap_or(&alert.expr))?;
+    let mut expr = names.fill(alert.plain.as_ref().unwrap_or(&alert.expr))?;
+
+    // The name of a mount point is no label of its alert, so the fault gets it for a moment.
+    let names_things = accepted.is_some() || variant.case.thing != Scope::Others(Vec::new());
+    let thing = variant.alert.thing.as_ref();
+    let needs_subject = names_things && thing.is_some_and(|thing| !thing.labelled);
+    if needs_subject && let (Some(subject), Some(identity)) = (&alert.subject, &alert.identity) {
+        names.set("open", format!("ALERTS{{alertname=\"{}\"}}", alert.name));
+        expr = with_subject(&expr, &identity.join(", "), &names.fill(subject)?);
+    }
+    expr = variant.scoped(expr);
+    if let Some(accepted) = accepted {
+        expr = accepted.plain(expr);
+    }
+    if needs_subject {
+        expr = format!("label_replace({expr}, \"{SUBJECT}\", \"\", \"\", \"\")");
+    }
+
     let mut rule = Rule {
         alert: Some(alert.name.clone()),
-        expr: variant.scoped(expr),
+        expr,
         ..Rule::default()
     };
     if wait.0 > 0 {

@@ -1,4 +1,5 @@
-//! The alert settings of a user, and which of them applies to which host, pool and backup.
+//! The alert settings of a user, and which of them applies to which host, pool, backup and
+//! thing. A thing is the unit, mount point, disk or the like that a message names.
 //!
 //! `_alerts.tpl` of the Helm chart does the same. A test compares the rules of both.
 
@@ -20,7 +21,7 @@ pub struct Settings {
     pub alerts: BTreeMap<String, Setting>,
 }
 
-/// The settings of an alert, or of one of its hosts, pools or backups.
+/// The settings of an alert, or of one of its hosts, pools, backups or things.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Setting {
     /// What is set here.
@@ -29,6 +30,8 @@ pub struct Setting {
     pub hosts: BTreeMap<String, Setting>,
     /// Exceptions for pools or backups.
     pub subjects: BTreeMap<String, Setting>,
+    /// Exceptions for things. A name may have wildcards.
+    pub things: BTreeMap<String, Values>,
 }
 
 /// What a user has set.
@@ -42,9 +45,11 @@ pub struct Values {
     pub wait: Option<u64>,
     /// One of [`SEVERITIES`].
     pub severity: Option<String>,
+    /// Of a thing: up to so many errors are accepted.
+    pub count: Option<u64>,
 }
 
-/// Some hosts, pools or backups.
+/// Some hosts, pools, backups or things.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Scope {
     /// The one with this name.
@@ -60,6 +65,10 @@ pub struct Case {
     pub host: Scope,
     /// Their pools or backups.
     pub subject: Scope,
+    /// Their things, apart from those that are accepted.
+    pub thing: Scope,
+    /// The things with a case of their own that the wildcards of `thing` would name too.
+    pub except: Vec<String>,
     /// Whether they can fire.
     pub is_on: bool,
     /// For each key, the most specific setting.
@@ -83,30 +92,73 @@ impl Settings {
         let nothing = Setting::default();
         let all = self.alerts.get(name).unwrap_or(&nothing);
         let mut cases = Vec::new();
-        for host in scopes(all.hosts.keys()) {
+        let hosts = all.hosts.iter().filter(|(_, host)| host.needs_case());
+        for host in scopes(hosts.map(|(name, _)| name)) {
             let of_host = host
                 .name()
                 .and_then(|name| all.hosts.get(name))
                 .unwrap_or(&nothing);
+            let things = Vec::from_iter(all.things_with_case().chain(of_host.things_with_case()));
+
             for subject in scopes(all.subjects.keys().chain(of_host.subjects.keys())) {
                 let of_subject = [all, of_host].map(|parent| parent.subjects.get(subject.name()?));
-                let mut values = Values::default();
-                [all, of_host]
-                    .into_iter()
-                    .chain(of_subject.into_iter().flatten())
-                    .for_each(|one| values.add(&one.values));
-                let is_on = values
-                    .enabled
-                    .unwrap_or(self.includes(alert) || values.changes_something());
-                cases.push(Case {
-                    host: host.clone(),
-                    subject,
-                    is_on,
-                    values,
-                });
+                for thing in scopes(things.iter().copied()) {
+                    let of_thing = [all, of_host].map(|parent| parent.things.get(thing.name()?));
+                    let settings = [all, of_host]
+                        .into_iter()
+                        .chain(of_subject.into_iter().flatten());
+                    let mut values = Values::default();
+                    settings
+                        .map(|one| &one.values)
+                        .chain(of_thing.into_iter().flatten())
+                        .for_each(|one| values.add(one));
+
+                    let is_on = values
+                        .enabled
+                        .unwrap_or(self.includes(alert) || values.changes_something());
+                    cases.push(Case {
+                        host: host.clone(),
+                        subject: subject.clone(),
+                        except: thing.narrower(&things),
+                        thing,
+                        is_on,
+                        values,
+                    });
+                }
             }
         }
         cases
+    }
+}
+
+impl Setting {
+    /// A thing with a case that can never apply, and the name that switches it off.
+    #[must_use]
+    pub fn overruled(&self) -> Option<(&String, &String)> {
+        self.hosts.values().chain([self]).find_map(|place| {
+            let all = place.things.iter().chain(&self.things);
+            let off = all.filter(|(_, values)| values.enabled == Some(false));
+            place.things_with_case().find_map(|thing| {
+                let mut names = off.clone().map(|(name, _)| name);
+                Some((thing, names.find(|name| names_thing(name, thing))?))
+            })
+        })
+    }
+
+    /// A thing that is only accepted needs no copy of the alert's rules.
+    fn things_with_case(&self) -> impl Iterator<Item = &String> {
+        let things = self
+            .things
+            .iter()
+            .filter(|(_, values)| values.enabled.unwrap_or(values.changes_something()));
+        things.map(|(name, _)| name)
+    }
+
+    /// Nor does a host that has only such things.
+    fn needs_case(&self) -> bool {
+        self.values != Values::default()
+            || !self.subjects.is_empty()
+            || self.things_with_case().next().is_some()
     }
 }
 
@@ -133,6 +185,16 @@ impl Scope {
         } else {
             None
         }
+    }
+
+    /// Those other `names` that its name stands for too.
+    fn narrower(&self, names: &[&String]) -> Vec<String> {
+        let is_narrower = |other: &&String| {
+            self.name()
+                .is_some_and(|name| name != *other && names_thing(name, other))
+        };
+        let narrower = names.iter().copied().filter(is_narrower);
+        Vec::from_iter(BTreeSet::from_iter(narrower.cloned()))
     }
 }
 
@@ -188,6 +250,23 @@ pub fn names_host(name: &str, instance: &str) -> bool {
     instance
         .strip_prefix(&name)
         .is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', ':']))
+}
+
+/// Whether a thing's name in the settings means this one. `*` stands for any text.
+#[must_use]
+pub fn names_thing(name: &str, thing: &str) -> bool {
+    let Some((start, rest)) = name.split_once('*') else {
+        return name == thing;
+    };
+    let (middle, end) = rest.rsplit_once('*').unwrap_or(("", rest));
+    let left = thing
+        .strip_prefix(start)
+        .and_then(|left| left.strip_suffix(end));
+    left.and_then(|left| {
+        let mut parts = middle.split('*');
+        parts.try_fold(left, |left, part| Some(left.split_once(part)?.1))
+    })
+    .is_some()
 }
 
 #[cfg(test)]
@@ -264,6 +343,31 @@ mod tests {
             ),
             ["pi * for 2 s", "* * off"]
         );
+    }
+
+    #[test]
+    fn things_that_are_off_make_no_case() {
+        let off = setting(Some(false), None).values;
+        let odin = Setting {
+            things: [("a".to_owned(), off.clone())].into(),
+            ..Setting::default()
+        };
+        let all = Setting {
+            hosts: [("odin".to_owned(), odin)].into(),
+            things: [("b".to_owned(), off)].into(),
+            ..Setting::default()
+        };
+        assert_eq!(cases("essential", all), ["* * default"]);
+    }
+
+    #[test]
+    fn a_wildcard_stands_for_any_text() {
+        for name in ["*", "ab*", "*ba", "a*a", "a*b*a", "abba*", "**", "abba"] {
+            assert!(names_thing(name, "abba"), "{name}");
+        }
+        for name in ["ab", "b*", "*b", "abb*bba", "a*c*a", "a*b*b*b*", ""] {
+            assert!(!names_thing(name, "abba"), "{name}");
+        }
     }
 
     #[test]

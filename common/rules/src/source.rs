@@ -212,6 +212,18 @@ pub(crate) struct Settable {
     pub(crate) needed: Option<String>,
     pub(crate) followed_by: Option<String>,
     pub(crate) backup_label: Option<String>,
+    pub(crate) thing: Option<Thing>,
+}
+
+/// The one thing that the message of an alert names.
+#[derive(Clone, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Thing {
+    pub(crate) kind: String,
+    /// A label of `identity`, or `alert_subject`.
+    pub(crate) label: String,
+    /// The number of its errors, up to which a user can accept the fault.
+    pub(crate) count: Option<String>,
 }
 
 #[derive(Clone, Deserialize)]

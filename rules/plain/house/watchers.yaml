@@ -25,7 +25,7 @@ groups:
     labels:
       severity: warning
     annotations:
-      action: The targets page of Prometheus (`/targets`) has the error. Start the exporter, or remove the target from `prometheus.yml`.
+      action: 'The targets page of Prometheus (`/targets`) has the error. Start the program. If it is gone for good, remove its target: with `setup --remove`, or from `prometheus.yml`.'
       description: Prometheus has had no metrics from this target for 15 min.
       over: '{{ stripPort $labels.instance }}: {{ $labels.job }}, failing scrape alert cleared'
       runbook_url: /runbooks/ScrapeFailing

@@ -58,7 +58,7 @@ groups:
     rules:
       - alert: ZfsQuotaNearlyFull
         numbers: {percent: 90, clears_below_by: 5}
-        settings: {threshold: percent, limits: {percent: 10 to 100 % of the quota}}
+        settings: {threshold: percent, limits: {percent: 10 to 100 % of the quota}, thing: {kind: dataset, label: dataset}}
         for: 15m
         expr: |-
           (${percent_of_quota} >= ${percent})

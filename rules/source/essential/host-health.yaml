@@ -281,7 +281,7 @@ groups:
       - alert: HostTooHot
         # Against the limit of each sensor, not a fixed number: NVMe disks without a fan run at 70 °C.
         numbers: {degrees_below: 5, clears_below_by: 3}
-        settings: {limits: {degrees_below: 0 to 30 °C below the limit of the sensor}}
+        settings: {limits: {degrees_below: 0 to 30 °C below the limit of the sensor}, thing: {kind: sensor, label: chip}}
         for: 10m
         expr: |-
           max by (job, instance, chip) (
@@ -363,6 +363,7 @@ groups:
         # The value is 2 for a service that keeps restarting. Its state does not show that, because a backup is `activating` for hours too.
         # Many restarts within a few minutes, as at a boot, end before the wait does. Only the host role tells a job from a service, so
         # node_exporter counts only without it.
+        settings: {thing: {kind: unit, label: name}}
         for: 10m
         expr: |-
           max by (job, instance, name) (

@@ -82,6 +82,7 @@ groups:
         # Only the disk of the system: a disk with films may be full for years. Volumes of Kubernetes have VolumeFull. The value is in GiB.
         numbers: {gibibytes: 2, percent_free: 10}
         settings:
+          thing: {kind: mountpoint, label: alert_subject}
           limits: {gibibytes: 0.1 to 1000 GiB left, percent_free: 1 to 50 % left}
           hint: It fires if both are reached
         for: 5m
@@ -149,6 +150,7 @@ groups:
         # large disk, so 5 % of that is little too. The value is in GiB.
         numbers: {gibibytes: 20, percent: 90, percent_free: 5}
         settings:
+          thing: {kind: mountpoint, label: alert_subject}
           limits: {gibibytes: 0.1 to 100000 GiB left, percent: 10 to 99 % full, percent_free: 0 to 50 % left}
           hint: It fires if `percent` and one of the others are reached
         for: 1h
@@ -209,7 +211,7 @@ groups:
       - alert: HostInodesLow
         # Btrfs and FAT have no fixed number of inodes, and no series for it.
         numbers: {percent: 5}
-        settings: {threshold: percent, limits: {percent: 1 to 50 % left}}
+        settings: {threshold: percent, limits: {percent: 1 to 50 % left}, thing: {kind: mountpoint, label: alert_subject}}
         for: 30m
         expr: 100 * min by (job, instance, device) (${inodes}) < ${percent}
         condition: 100 * host_filesystem_files_free / host_filesystem_files < ${percent}
@@ -244,6 +246,7 @@ groups:
 
       - alert: HostDiskMissing
         # At a boot, systemd waits 90 s for a disk. The value is 1 if it is mounted and broken.
+        settings: {thing: {kind: mountpoint, label: mountpoint}}
         for: 2m
         expr: max by (job, instance, mountpoint) (${lost})
         plain: max by (job, instance, mountpoint) (host_filesystem_mounted == 0 or host_filesystem_broken)
@@ -269,6 +272,7 @@ groups:
 
       - alert: HostDiskReadOnly
         # Not from node_exporter, which cannot know whether a file system should be writable.
+        settings: {thing: {kind: mountpoint, label: mountpoint}}
         for: 5m
         expr: max by (job, instance, mountpoint) (host_filesystem_became_readonly) == 1
         identity: [job, instance, mountpoint]
@@ -299,6 +303,7 @@ groups:
       - alert: DiskFailing
         # The disk's own verdict, or a NVMe disk that has used up its spare blocks, is unreliable or read-only (bits 2 and 3). Bit 1 is only
         # heat. smartctl_exporter leaves out disks that sleep: then there is no data. A minute less than DiskBadSectors, which it explains.
+        settings: {thing: {kind: disk, label: alert_subject}}
         for: 4m
         expr: |-
           group by (job, instance, device) (

@@ -76,6 +76,7 @@ groups:
       - alert: DiskErrors
         # Not the number of errors: it stays until the disk is repaired.
         numbers: {seconds: 86400}
+        settings: {thing: {kind: mountpoint, label: alert_subject}}
         expr: time() - house_filesystem_last_error_timestamp_seconds < ${seconds}
         identity: [job, instance, device]
         subject: ${mounts} or 0 * house_filesystem_last_error_timestamp_seconds
@@ -138,6 +139,7 @@ groups:
 
       - alert: MainsLost
         # A UPS that measures the runtime of its battery (CAL) is on battery on purpose.
+        settings: {thing: {kind: ups, label: ups}}
         urgent: true
         for: 30s
         expr: |-
@@ -166,6 +168,7 @@ groups:
 
       - alert: UpsBatteryLow
         # After a power cut the battery is low too, but is being charged.
+        settings: {thing: {kind: ups, label: ups}}
         urgent: true
         expr: |-
           max by (ups) (${is_low}) == 1
@@ -199,6 +202,7 @@ groups:
           runbook_url: /runbooks/UpsBatteryLow
 
       - alert: UpsBatteryOld
+        settings: {thing: {kind: ups, label: ups}}
         for: 1h
         expr: |-
           max by (ups) (
@@ -224,6 +228,7 @@ groups:
 
       - alert: UpsNotProtecting
         # Some models say OFF or BYPASS for seconds during their self-test. The value is 3 for OFF, 2 for BYPASS and 1 for OVER.
+        settings: {thing: {kind: ups, label: ups}}
         urgent: true
         for: 5m
         expr: |-
@@ -258,6 +263,7 @@ groups:
           runbook_url: /runbooks/UpsNotProtecting
 
       - alert: UpsSilent
+        settings: {thing: {kind: ups, label: ups}}
         urgent: true
         for: 5m
         expr: house_ups_up == 0
@@ -372,6 +378,7 @@ groups:
 
       - alert: WebsiteDown
         # An app that keeps crashing answers for a moment after each start. That is no health, and does not start the wait anew.
+        settings: {thing: {kind: website, label: target}}
         for: 10m
         expr: |-
           (${websites} or ${refused}) == 0
@@ -396,20 +403,23 @@ groups:
         annotations:
           summary: >-
             {{ $status := 0.0 }}{{ range query (printf `max(house_website_status{target=%q}) >= 400` $labels.target) }}{{ $status = .Value }}{{ end -}}
-            {{ $labels.target }}: website
-            {{ if $status }}answers with the error {{ $status }}{{ else }}does not work{{ end }}.
-            {{ if eq $status 401.0 403.0 }}Are its files there, or is a login new?{{ else }}Check its pod and the ingress{{ end }}
+            {{ $labels.target }}:{{ if match "[.:]" $labels.target }} website{{ end }}
+            {{ if $status }}answers with the error {{ $status }}
+            {{- else if query (printf `max(house_website_status{target=%q}) < 300 unless on () max(house_probe_success{target=%q}) == 1` $labels.target $labels.target) }}answers without its text
+            {{- else }}does not work{{ end }}.
+            {{ if eq $status 401.0 403.0 }}Are its files there, or is a login new?{{ else }}Check its service or pod{{ end }}
           over: >-
-            {{ $labels.target }}: website alert cleared
+            {{ $labels.target }}: {{ if match "[.:]" $labels.target }}website {{ end }}alert cleared
           action: >-
-            See how it fails, on the host that watches it: `gjallarhorn-exporter explain house`. An error 502 or 503 comes from the ingress:
-            its pod does not run.
+            See how it fails, on the host that watches it: `gjallarhorn-exporter explain house`. Then read the log of its service or pod.
+            An error 502 or 503 often comes from a proxy whose app does not run.
           description: >-
-            It does not answer, or answers with an error.
+            It does not answer, or answers with an error or without the text that you expect.
           runbook_url: /runbooks/WebsiteDown
 
       - alert: PortDown
         # Most are in the house, so it does not wait for the internet.
+        settings: {thing: {kind: website, label: target}}
         for: 10m
         expr: ${ports} == 0
         identity: [target]
@@ -444,7 +454,7 @@ groups:
         # Some certificates are valid for six days and replaced every few days. Those are only reported if that stops, or if the new one
         # has expired.
         numbers: {days: 7}
-        settings: {threshold: days, limits: {days: 1 to 90 days left}}
+        settings: {threshold: days, limits: {days: 1 to 90 days left}, thing: {kind: website, label: target}}
         for: 1h
         expr: |-
           ${certificate_days} < ${days}

@@ -72,6 +72,7 @@ groups:
     recorded: [placed_disks, told_by_zfs]
     rules:
       - alert: SmartDiskFailing
+        settings: {thing: {kind: disk, label: serial}}
         expr: |-
           (smart_disk_failing == 1)
           ${with_place}
@@ -127,6 +128,7 @@ groups:
       - alert: SmartDiskGone
         # A pool tells about its own disks, and one that was replaced there may be taken out days later. The new disk of a
         # planned change may come with the next run of the timer.
+        settings: {thing: {kind: disk, label: serial}}
         for: 15m
         expr: |-
           time() - smart_disk_gone_timestamp_seconds < 3 * 86400
@@ -155,6 +157,7 @@ groups:
 
       - alert: SmartErrorsGrowing
         # A few old bad sectors that do not get more are no reason to replace a disk. Pending ones cannot be read now, however old.
+        settings: {thing: {kind: disk, label: serial, count: 'sum by (job, instance, serial) (smart_disk_errors{kind!="cable"})'}}
         expr: |-
           (${bad_sectors})
           ${with_place}
@@ -208,6 +211,8 @@ groups:
             The disk cannot read some sectors, or has counted new errors within three days
             {{- range $place, $count := query (printf `smart_disk_errors{instance=%q,serial=%q,kind!="cable"} > 0` $labels.instance $labels.serial) | sortByLabel "kind" }}
             {{- if $place }},{{ else }}. In all:{{ end }} {{ printf "%.0f" $count.Value }} {{ $count.Labels.kind }}{{ end }}.${about}
+          count: >-
+            {{ range query (printf `sum(smart_disk_errors{instance=%q,serial=%q,kind!="cable"})` $labels.instance $labels.serial) }}{{ printf "%.0f" .Value }}{{ end }}
           guid: ${guid}
           new_device: ${new_device}
           runbook_url: /runbooks/SmartErrorsGrowing
@@ -215,7 +220,7 @@ groups:
       - alert: SmartErrorsOld
         # It waits for a warning about the same disk, which then lists it.
         numbers: {errors: 50}
-        settings: {threshold: errors, limits: {errors: 1 to 100000 sectors or errors}}
+        settings: {threshold: errors, limits: {errors: 1 to 100000 sectors or errors}, thing: {kind: disk, label: serial}}
         for: 10m
         expr: (${old_errors} >= ${errors}) ${with_place}
         condition: smart_disk_errors{kind!~"cable|pending"} >= ${errors}
@@ -238,7 +243,7 @@ groups:
       - alert: SmartCableErrors
         # One such error can come from pulling a disk or from a power cut.
         numbers: {errors: 2}
-        settings: {threshold: errors, limits: {errors: 1 to 1000 errors}}
+        settings: {threshold: errors, limits: {errors: 1 to 1000 errors}, thing: {kind: disk, label: serial}}
         expr: |-
           (${cable_errors} >= ${errors})
           ${with_place}
@@ -279,7 +284,7 @@ groups:
 
       - alert: SmartDiskWorn
         numbers: {percent: 90}
-        settings: {threshold: percent, limits: {percent: 10 to 100 % worn}}
+        settings: {threshold: percent, limits: {percent: 10 to 100 % worn}, thing: {kind: disk, label: serial}}
         expr: |-
           (round(100 * smart_disk_wear_ratio) >= ${percent})
           ${with_place}
@@ -308,7 +313,9 @@ groups:
         # Most hard disks are made for up to 60 °C and most SSDs for 70 °C. An NVMe disk warns at its own limit. The `for` takes three
         # readings.
         numbers: {hard_disk_celsius: 55, celsius: 70, clears_below_by: 3}
-        settings: {limits: {celsius: 30 to 100 °C for any disk, hard_disk_celsius: 30 to 100 °C for a hard disk}}
+        settings:
+          limits: {celsius: 30 to 100 °C for any disk, hard_disk_celsius: 30 to 100 °C for a hard disk}
+          thing: {kind: disk, label: serial}
         for: 25m
         expr: |-
           (
@@ -349,7 +356,9 @@ groups:
         # A monthly scrub wakes a disk after at most 35 days, and a weekly backup uses one that cannot tell whether it is asleep. If the
         # timer itself stops, SourceStale fires.
         numbers: {asleep_days: 36, idle_days: 8}
-        settings: {limits: {asleep_days: 1 to 365 days for a disk that sleeps, idle_days: 1 to 365 days for an idle disk}}
+        settings:
+          limits: {asleep_days: 1 to 365 days for a disk that sleeps, idle_days: 1 to 365 days for an idle disk}
+          thing: {kind: disk, label: serial}
         for: 1h
         expr: |-
           (

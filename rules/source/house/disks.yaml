@@ -19,6 +19,7 @@ groups:
       - alert: DiskBadSectors
         # More than at any time within the last day: a few old ones that do not get more are no reason to replace a disk.
         # It waits as long as DiskFailing, which explains it.
+        settings: {thing: {kind: disk, label: alert_subject}}
         for: 5m
         expr: |-
           max by (job, instance, device) (

@@ -15,6 +15,7 @@ groups:
     rules:
       - alert: ServerPartFailed
         # The sensor for the redundancy counts only if no part of its type explains it. It can be the only sign of a part that was pulled.
+        settings: {thing: {kind: sensor, label: id}}
         for: 5m
         expr: |-
           ${parts} > 0

@@ -58,7 +58,7 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: {{ $labels.job }}, failing scrape alert cleared
           action: >-
-            The targets page of Prometheus (`/targets`) has the error. Start the exporter, or remove the target from `prometheus.yml`.
+            The targets page of Prometheus (`/targets`) has the error. Start the program. If it is gone for good, remove its target: with `setup --remove`, or from `prometheus.yml`.
           description: >-
             Prometheus has had no metrics from this target for ${for}.
           runbook_url: /runbooks/ScrapeFailing

@@ -300,7 +300,7 @@ fn a_bad_week() -> Result<()> {
     let parts = [
         "🔴 Weekly report: data is missing, 2 open, 1 rang, 3 to look at",
         "Open\n🔴 odin: pool tank DEGRADED",
-        "Muted or unknown\nthor: no data\nPiHot fires",
+        "Muted or unknown\nPiHot fires",
         "What rang\nodin: pool tank DEGRADED",
         "Pools\nusb on thor: no data",
         "scrub found ERRORS 12 days ago",
@@ -344,7 +344,7 @@ fn a_backup_that_has_never_run_is_not_green() -> Result<()> {
     let labels = r#"instance="odin",target="offsite""#;
     let prometheus = prometheus(&[("backup_last_success_timestamp_seconds", labels, 0, 0)])?;
     let parts = [
-        "❔ Weekly report: nothing open, nothing rang, 1 to look at",
+        "🟠 Weekly report: nothing open, nothing rang, 1 to look at",
         "offsite on odin: none yet",
     ];
     assert_has(&report(prometheus.port, &[])?, &parts);

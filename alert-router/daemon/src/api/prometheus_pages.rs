@@ -111,7 +111,7 @@ pub struct Rule {
     pub name: String,
     #[serde(rename = "type")]
     kind: String,
-    pub(crate) query: String,
+    pub query: String,
     /// Its `for`, in seconds.
     pub(crate) duration: f64,
     pub labels: Labels,

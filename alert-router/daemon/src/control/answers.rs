@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use gjallarhorn_service::text::bytes;
 
-use super::house::{Change, House, Kind, Subject, Thing, Uncopied, Verdict};
+use super::house::{Accepted, Change, House, Kind, Subject, Thing, Uncopied, Verdict};
 use crate::text::natural_order;
 use crate::time::ago;
 
@@ -78,6 +78,9 @@ impl House {
 
         let mut answers = vec![
             Answer::new("House", length, |length| verdicts(&self.subjects, length)),
+            Answer::new("Accepted", length, |length| {
+                plain(accepted(&self.accepted, length))
+            }),
             Answer::new("No current copy", length, |length| {
                 plain(uncopied(self, length))
             }),
@@ -192,6 +195,26 @@ fn place(subject: &Subject) -> String {
     host.map(|host| format!(" on {host}")).unwrap_or_default()
 }
 
+fn accepted(all: &[Accepted], length: Length) -> Vec<String> {
+    let line = |one: &Accepted| {
+        let on = one.host.as_ref().map(|host| format!(" on {host}"));
+        let Accepted {
+            kind,
+            name,
+            alert,
+            setting,
+            ..
+        } = one;
+        format!(
+            "{kind} {name}{} ({alert}: {setting})",
+            on.unwrap_or_default()
+        )
+    };
+    let (first, more) = all.split_at(all.len().min(length.most(MAX_LISTED)));
+    let more = (!more.is_empty()).then(|| format!("and {} more", more.len()));
+    first.iter().map(line).chain(more).collect()
+}
+
 fn uncopied(house: &House, length: Length) -> Vec<String> {
     let all = house.uncopied.as_deref().unwrap_or_default();
     let line = |data: &Uncopied| {
@@ -250,7 +273,12 @@ fn pools(subjects: &[Subject]) -> Vec<String> {
     let line = |pool: &Subject| {
         let name = format!("{}{}", pool.name, place(pool));
         let Some(used) = pool.used else {
-            return format!("{name}: no data");
+            let why = if pool.verdict == Verdict::Healthy {
+                "size not known"
+            } else {
+                "no data"
+            };
+            return format!("{name}: {why}");
         };
         let full = match pool.full_in_days {
             None if pool.is_growth_known => "no steady growth".to_owned(),

@@ -11,6 +11,8 @@ pub struct House {
     pub subjects: Vec<Subject>,
     /// Why no subject can be healthy, as a sentence; otherwise `null`.
     pub subjects_problem: Option<String>,
+    /// The faults that are seen now, and that the alert settings accept.
+    pub accepted: Vec<Accepted>,
     /// The claims and datasets without a current copy: the largest first, at most 100 of a host.
     /// `null` if none is seen, but that is not known of all data.
     pub uncopied: Option<Vec<Uncopied>>,
@@ -64,6 +66,21 @@ pub enum Kind {
     Website,
     /// The gateway, the internet or DNS.
     Network,
+}
+
+/// A fault that does not ring, and colours nothing.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
+pub struct Accepted {
+    /// The host of its thing, if that has one.
+    pub host: Option<String>,
+    /// `unit`, `mountpoint`, `disk`, `sensor`, `dataset`, `website` or `ups`.
+    pub kind: String,
+    /// The name of the thing, as the settings have it.
+    pub name: String,
+    /// The alert that it would have.
+    pub alert: String,
+    /// `off`, or `up to 8 errors`.
+    pub setting: String,
 }
 
 /// One thing of the house.
@@ -125,7 +142,8 @@ pub struct Change {
     pub hosts: Vec<String>,
     /// `critical`, `warning`, `info` or `maintenance`. Some releases did not store it.
     pub severity: Option<String>,
-    /// `firing`, `unknown`, `over`, `removed`, `switched_off`, `not_seen_repaired` or `no_longer_reported`.
+    /// `firing`, `unknown`, `over`, `removed`, `switched_off`, `not_seen_repaired` or
+    /// `no_longer_reported`.
     pub standing: String,
     /// How long ago it began.
     pub age_seconds: u64,

@@ -5,6 +5,7 @@ use gjallarhorn_engine::{Engine, FiringGroup, GroupDetails, GroupId};
 use serde::{Deserialize, Serialize};
 
 use super::overview::Hold;
+use crate::accept;
 use crate::explain::{Words, short_id};
 
 /// The path. `?what=odin+tank` has the words, and `&ids=A+B` further groups.
@@ -56,6 +57,9 @@ pub struct Live {
     pub(crate) hold: Option<Hold>,
     /// Which of its alerts began or ended when, and what people did. The oldest first.
     pub(crate) timeline: Vec<(i64, String)>,
+    /// For its first alerts, the lines of the settings that accept their fault.
+    #[serde(default)]
+    pub(crate) accept: Vec<String>,
 }
 
 impl Live {
@@ -71,6 +75,12 @@ impl Live {
             is_open: firing.is_some(),
             hold: firing.and_then(|group| group.hold.as_ref()).map(Hold::of),
             timeline: own.map(|(at, text)| (at.0, text.clone())).collect(),
+            accept: details
+                .alerts
+                .iter()
+                .filter_map(accept::lines)
+                .take(MAX_TOLD)
+                .collect(),
         }
     }
 }

@@ -17,6 +17,7 @@ use std::path::Path;
 use anyhow::Result;
 use gjallarhorn_engine::{Labels, Timestamp};
 
+use crate::accept;
 use crate::api::alertmanager::Alertmanagers;
 use crate::api::{Api, within};
 use crate::config::Config;
@@ -289,6 +290,13 @@ fn told(story: Story<'_>) -> String {
     }
     if let Some(conclusion) = story.conclusion() {
         let _ = writeln!(text, "  {}", harmless(&conclusion));
+    }
+
+    if let Some(live) = story.live.filter(|live| !live.accept.is_empty()) {
+        let _ = writeln!(text, "\n{}", accept::HOW);
+        for lines in &live.accept {
+            let _ = write!(text, "\n{}", harmless_lines(lines));
+        }
     }
     text
 }

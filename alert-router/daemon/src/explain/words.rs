@@ -17,8 +17,8 @@ impl Words {
     }
 
     /// Whether each is in one of the texts, and not as a part of a longer name: `odin` is in
-    /// `odin.lan:9100` and `nvidia` in `nvidia-persistenced`, but `pi-1` is not in `pi-10`. No words
-    /// name nothing.
+    /// `odin.lan:9100` and `nvidia` in `nvidia-persistenced`, but `pi-1` is not in `pi-10`. No
+    /// words name nothing.
     pub(crate) fn are_in<'a>(&self, texts: impl IntoIterator<Item = &'a String>) -> bool {
         let mut all = String::new();
         for text in texts {

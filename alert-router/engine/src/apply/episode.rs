@@ -107,7 +107,7 @@ impl Group {
         EpisodeNews::Rang {
             group: id.clone(),
             number,
-            text: is_known.then(|| describe::subject_of(alerts)),
+            text: is_known.then(|| describe::fault_of(alerts)),
         }
     }
 
@@ -232,11 +232,16 @@ pub(super) fn record_absence(context: &mut Context<'_>, absence: &Absence) {
     } else {
         "alert router: did not run after a crash or a power cut, counted from its last record"
     };
+    let text = match absence.severity {
+        Some(Severity::Critical) => format!("{text}, and a critical alert fired meanwhile"),
+        Some(_) => format!("{text}, and a warning fired meanwhile"),
+        None => text.to_owned(),
+    };
     let facts = EpisodeFacts {
         group: group.clone(),
         number: absence.from.secs().unsigned_abs(),
         key: hash_number([absence.from.0.to_string().as_str()]) as u32 | 1,
-        text: text.to_owned(),
+        text: text.clone(),
         alerts: BTreeSet::new(),
         subjects: first(absence.meanwhile.iter().map(String::as_str)),
         hosts: BTreeMap::new(),

@@ -7,6 +7,8 @@ use gjallarhorn_text::host::is_same;
 use super::Context;
 use crate::decision::DecisionKind;
 use crate::hold::Why;
+use crate::names::WHOLE_HOUSE;
+use crate::partner_news::MaintenanceOrder;
 use crate::plan;
 use crate::policy::{Policy, Severity};
 use crate::state::{Group, State, TrackedAlert, nodes};
@@ -48,8 +50,13 @@ impl Group {
 
 impl State {
     /// Begins, changes or ends the maintenance of a host.
-    pub(super) fn maintain(&mut self, context: &mut Context<'_>, host: &str, until: Timestamp) {
-        let at = context.at;
+    pub(super) fn maintain(
+        &mut self,
+        context: &mut Context<'_>,
+        host: &str,
+        order: MaintenanceOrder,
+    ) {
+        let (at, until) = (context.at, order.until);
         self.end_maintenance(context, |name, known| {
             known <= at || (until <= at && is_same(name, host))
         });
@@ -63,7 +70,10 @@ impl State {
         }
         let reason = if until > at {
             self.maintenance.insert(host.to_owned(), until);
-            self.announce_maintenance(context, host, Some(until));
+            // A notice that stands must get the new end.
+            if !order.is_unknown || self.is_maintenance_announced(host) {
+                self.announce_maintenance(context, host, Some(until));
+            }
             format!(
                 "{host} is under maintenance until {}",
                 day_and_time(until, at, &context.policy.zone)
@@ -178,7 +188,11 @@ impl State {
         if !group.is_own() {
             names.extend(nodes::first_word(alert).map(str::to_owned));
         }
-        let is_named = |name: &str| names.iter().any(|one| one.eq_ignore_ascii_case(name));
+        let is_of_house = !group.is_own() && !(names.is_empty() && nodes::of(alert).is_empty());
+        let is_named = |name: &str| {
+            (name == WHOLE_HOUSE && is_of_house)
+                || names.iter().any(|one| one.eq_ignore_ascii_case(name))
+        };
         let named = self.maintenance.iter().filter(|(name, _)| is_named(name));
         named.map(|(_, until)| *until).max().filter(|end| *end > at)
     }

@@ -117,7 +117,10 @@ pub(crate) fn apply(
         Event::TableFull => state.report_full_table(context),
         Event::ClockSet { by_ms } => state.clock_set(context, *by_ms),
         Event::Resumed { target } => state.resume(context, target),
-        Event::Maintenance { host, until } => state.order_maintenance(context, host, *until),
+        Event::Maintenance { host, until } => state.order_maintenance(context, host, *until, false),
+        Event::UnknownMaintenance { host, until } => {
+            state.order_maintenance(context, host, *until, true)
+        }
         Event::Gone { source, alerts } => state.end_gone(context, source, alerts),
         Event::Listed { source, alerts } => state.record_listed(context, source, alerts),
         Event::Probed { source, found } => state.record_finding(context, source, *found),

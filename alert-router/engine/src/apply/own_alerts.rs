@@ -12,6 +12,7 @@ use crate::decision::DecisionKind;
 use crate::ending::Ending;
 use crate::fault::{Fault, Part};
 use crate::labels::packed::to_labels;
+use crate::names::WHOLE_HOUSE;
 use crate::names::{DeliveryId, GroupId, TargetName, hash};
 use crate::plan::due_since;
 use crate::policy::{Policy, RouteMatch, Severity};
@@ -144,7 +145,12 @@ fn maintenance(host: &str, until: &str) -> OwnAlert<'static> {
         name: "Maintenance",
         severity: Severity::Info,
         about: format!("maintenance/{host}"),
-        summary: format!("{host}: maintenance until {until}, its alerts are held back"),
+        summary: match host {
+            WHOLE_HOUSE => format!(
+                "{host}: maintenance until {until}, the alerts of the whole house are held back"
+            ),
+            _ => format!("{host}: maintenance until {until}, its alerts are held back"),
+        },
         action: format!(
             "If nobody works on it, end this with `sudo gjallarhorn-router maintenance {} 0s`",
             shell::argument(host)
@@ -316,6 +322,11 @@ impl State {
             };
             self.receive_own_alert(context, &maintenance(host, &time), status);
         }
+    }
+
+    pub(super) fn is_maintenance_announced(&self, host: &str) -> bool {
+        let notice = self.own_group(&maintenance(host, "").about);
+        notice.is_some_and(|(_, group)| group.firing().next().is_some())
     }
 
     /// New alerts were refused, because there is no room for them.

@@ -103,24 +103,18 @@ impl State {
         context: &mut Context<'_>,
         host: &str,
         until: Timestamp,
+        is_unknown: bool,
     ) {
+        let versions = self.partner.orders.values().map(|order| order.version);
+        let order = MaintenanceOrder {
+            version: next_version(versions.max().unwrap_or(0), context.at),
+            until,
+            is_unknown,
+        };
         if context.policy.is_pair() {
-            let newest = self
-                .partner
-                .orders
-                .values()
-                .map(|order| order.version)
-                .max()
-                .unwrap_or(0);
-            self.partner.record(
-                host,
-                MaintenanceOrder {
-                    version: next_version(newest, context.at),
-                    until,
-                },
-            );
+            self.partner.record(host, order);
         }
-        self.maintain(context, host, until);
+        self.maintain(context, host, order);
     }
 
     /// Applies what was learned. A group that has changed since it was compared is compared again.
@@ -142,7 +136,7 @@ impl State {
         for (host, order) in &news.maintenance {
             if self.partner.is_news(host, *order) {
                 self.partner.record(host, *order);
-                self.maintain(context, host, order.until);
+                self.maintain(context, host, *order);
             }
         }
         for (id, message) in &news.watched {

@@ -91,6 +91,16 @@ pub(crate) fn subject_of(alerts: Vec<&TrackedAlert>) -> String {
     headline(alerts, MAX_SUBJECT)
 }
 
+/// What the message about some alerts says is wrong, without its advice.
+pub(crate) fn fault_of(alerts: Vec<&TrackedAlert>) -> String {
+    match alerts.as_slice() {
+        [one] if summary_has_place(one) => {
+            combined::shortened(without_advice(&full_text(one)), MAX_TEXT)
+        }
+        _ => subject_of(alerts),
+    }
+}
+
 /// Names some alerts in `room` UTF-16 units, without advice.
 pub(crate) fn headline(alerts: Vec<&TrackedAlert>, room: usize) -> String {
     let headline = match most_severe_first(alerts).as_slice() {

@@ -76,8 +76,8 @@ pub struct AlertDetails {
     pub subject: GraphSubject,
     /// Its labels without control and direction characters.
     pub shown_labels: Vec<(String, String)>,
-    /// Its annotations `address`, `guid` and `new_device`. They are not cleaned, because a command
-    /// must get a value unchanged or not at all.
+    /// Its annotations `address`, `count`, `guid`, `new_device` and `subjects`. They are not
+    /// cleaned, because a command must get a value unchanged or not at all.
     pub runbook_values: Labels,
     /// What it means.
     pub description: Option<String>,
@@ -217,7 +217,7 @@ fn alert_details(alert: &TrackedAlert, hold: Option<Held>, policy: &Policy) -> A
             .iter()
             .map(|(name, value)| (clean(name), clean(value)))
             .collect(),
-        runbook_values: ["address", "guid", "new_device"]
+        runbook_values: ["address", "count", "guid", "new_device", "subjects"]
             .into_iter()
             .filter_map(|name| Some((name.to_owned(), alert.annotations.get(name)?.to_owned())))
             .collect(),

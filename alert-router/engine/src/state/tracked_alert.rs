@@ -16,9 +16,10 @@ use crate::webhook::evidence::{Evidence, Finding};
 use crate::webhook::{Alert, Status, grafana};
 
 /// The annotations that messages and pages are made of. The others are not stored.
-const STORED_ANNOTATIONS: [&str; 15] = [
+const STORED_ANNOTATIONS: [&str; 16] = [
     "action",
     "address",
+    "count",
     "dashboard",
     "dashboard_url",
     "description",
@@ -260,8 +261,8 @@ impl TrackedAlert {
         }
     }
 
-    /// When its wait was over. That is `startsAt`, except for the alert about a silent sender, whose
-    /// `startsAt` is the beginning of the outage.
+    /// When its wait was over. That is `startsAt`, except for the alert about a silent sender,
+    /// whose `startsAt` is the beginning of the outage.
     pub(crate) fn fired_at(&self) -> Timestamp {
         if self.labels.get("alertname") == Some("SenderSilent") {
             self.received_at

@@ -127,6 +127,43 @@ fn a_quorum_alert_is_held_only_if_all_missing_voters_are_worked_on() {
 }
 
 #[test]
+fn that_of_the_whole_house_holds_all_but_a_lost_quorum_and_the_routers_own_alerts() {
+    for (alert, marks) in [
+        (critical("tank"), ""),
+        (quorum("QuorumNoTolerance", "pi-2 pi-4"), ""),
+        (quorum("QuorumLost", "pi-2 pi-3"), "RING🔴"),
+    ] {
+        let mut house = House::without_watchdog(policy());
+        begin(&mut house, "all", 60);
+        house.take();
+        assert_eq!(house.send(&alert).pass(50 * MINUTE).marks(), marks);
+        let is_held = marks.is_empty();
+        assert_eq!(house.pass(15 * MINUTE).marks().contains("RING🔴"), is_held);
+    }
+
+    let mut house = House::new(Policy {
+        watchdog_after: Some(Duration::from_secs(5 * MINUTE)),
+        ..policy()
+    });
+    house.run(2, &[]);
+    begin(&mut house, "all", 60);
+    assert!(house.pass(20 * MINUTE).marks().contains("RING🔴"));
+}
+
+#[test]
+fn one_of_a_name_that_nothing_has_gets_no_notice_and_holds_what_comes() {
+    let mut house = House::without_watchdog(policy());
+    let until = house.world.now.after(Duration::from_secs(30 * MINUTE));
+    let host = "odin".to_owned();
+    house
+        .world
+        .apply(&Event::UnknownMaintenance { host, until });
+
+    assert_eq!(house.send(&critical("tank")).pass(25 * MINUTE).marks(), "");
+    assert_eq!(house.pass(10 * MINUTE).marks(), "RING🔴");
+}
+
+#[test]
 fn a_held_quorum_alert_rings_when_another_voter_is_missing() {
     let mut house = House::without_watchdog(policy());
     begin(&mut house, "pi-2", 120);

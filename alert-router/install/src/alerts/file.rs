@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
-use anyhow::ensure;
+use anyhow::{bail, ensure};
 use gjallarhorn_daemon::catalogue::catalogue;
 use gjallarhorn_rules::catalogue::{Alert, Catalogue};
 use gjallarhorn_rules::settings::{MAX_CASES, Setting, Settings};
@@ -49,6 +49,11 @@ impl File {
             .iter()
             .filter(|(name, _)| settings.alerts.contains_key(*name))
         {
+            if let Some((thing, off)) = settings.alerts[name].overruled() {
+                bail!(
+                    "`{thing}` of {name} has a setting, but `{off}` switches it off. Remove one of the two."
+                );
+            }
             let cases = settings.cases(name, alert);
             ensure!(cases.len() <= MAX_CASES, too_many(name));
             ensure!(

@@ -4,8 +4,9 @@ use std::collections::BTreeSet;
 
 use anyhow::Result;
 use gjallarhorn_daemon::catalogue::catalogue;
+use gjallarhorn_rules::accepted::{Accepted, Entry};
 use gjallarhorn_rules::catalogue::Alert;
-use gjallarhorn_rules::settings::Case;
+use gjallarhorn_rules::settings::{Case, Scope};
 use gjallarhorn_service::config::Span;
 use gjallarhorn_service::text::columns;
 
@@ -35,6 +36,10 @@ pub(crate) fn table(source: &Source) -> Result<String> {
                     .iter()
                     .map(|case| row(name, alert, case, cases.len() > 1)),
             );
+            for (thing, words) in accepted(source, name, alert) {
+                let (file, none) = (file_of(alert), String::new);
+                rows.push([name.clone(), file, thing, words + "*", none(), none()]);
+            }
         }
     }
 
@@ -66,7 +71,17 @@ pub fn changes(source: &Source) -> Result<String> {
         .iter()
         .filter(|(name, _)| source.settings.alerts.contains_key(*name))
     {
+        let accepted = accepted(source, name, alert);
+        lines.extend(
+            accepted
+                .iter()
+                .map(|(thing, words)| format!("{name}, {thing}: {words}")),
+        );
+
         let cases = source.settings.cases(name, alert);
+        if !accepted.is_empty() && matches!(&cases[..], [only] if only.words(alert) == "default") {
+            continue;
+        }
         lines.extend(cases.iter().map(|case| {
             let words = Some(case.words(alert))
                 .filter(|words| words != "default" || source.settings.includes(alert));
@@ -88,13 +103,34 @@ pub fn changes(source: &Source) -> Result<String> {
     })
 }
 
-fn row(name: &str, alert: &Alert, case: &Case, has_exceptions: bool) -> [String; 6] {
-    let (values, mark) = (&case.values, |is_set: bool| if is_set { "*" } else { "" });
-    let file = if alert.set == "essential" {
+/// `unit a.service on odin` and `off`, for each accepted thing of an alert.
+fn accepted(source: &Source, name: &str, alert: &Alert) -> Vec<(String, String)> {
+    let Some(all) = Accepted::of(&source.settings, name, alert) else {
+        return Vec::new();
+    };
+    let line = |entry: &Entry| {
+        let on = entry.host.as_ref().map(|host| format!(" on {host}"));
+        let thing = format!(
+            "{} {}{}",
+            all.thing.kind,
+            entry.name,
+            on.unwrap_or_default()
+        );
+        (thing, entry.words())
+    };
+    all.entries.iter().map(line).collect()
+}
+
+fn file_of(alert: &Alert) -> String {
+    if alert.set == "essential" {
         alert.file.clone()
     } else {
         format!("{}: {}", key_of(&alert.set), alert.file)
-    };
+    }
+}
+
+fn row(name: &str, alert: &Alert, case: &Case, has_exceptions: bool) -> [String; 6] {
+    let (values, mark) = (&case.values, |is_set: bool| if is_set { "*" } else { "" });
     let severity = match &values.severity {
         _ if !case.is_on => format!("off{}", mark(values.enabled.is_some())),
         Some(severity) => format!("{severity}*"),
@@ -132,7 +168,7 @@ fn row(name: &str, alert: &Alert, case: &Case, has_exceptions: bool) -> [String;
     let wait = format!("{}{}", waits.join("/"), mark(values.wait.is_some()));
     [
         name.to_owned(),
-        file,
+        file_of(alert),
         applies_to(alert, case, has_exceptions),
         severity,
         wait,
@@ -142,11 +178,17 @@ fn row(name: &str, alert: &Alert, case: &Case, has_exceptions: bool) -> [String;
 
 /// `pool tank on odin`, or the kinds of things for which the alert can be set.
 pub(super) fn applies_to(alert: &Alert, case: &Case, has_exceptions: bool) -> String {
-    let kind = alert
-        .subject
-        .as_ref()
-        .map_or("host", |subject| &subject.kind);
-    match (case.host.name(), case.subject.name()) {
+    let subject = alert.subject.as_ref().map(|subject| &subject.kind);
+    let thing = alert.thing.as_ref();
+    let thing = thing.filter(|_| case.thing != Scope::Others(Vec::new()));
+    let (kind, name) = match thing {
+        Some(thing) if case.thing.name().is_some() || subject.is_none() => {
+            (thing.kind.as_str(), case.thing.name())
+        }
+        _ => (subject.map_or("host", String::as_str), case.subject.name()),
+    };
+    match (case.host.name(), name) {
+        (None, None) if kind == "ups" => "other UPSes".to_owned(),
         (Some(host), Some(subject)) => format!("{kind} {subject} on {host}"),
         (None, Some(subject)) => format!("{kind} {subject}"),
         (Some(host), None) => format!("host {host}"),

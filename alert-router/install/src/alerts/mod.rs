@@ -14,6 +14,7 @@ mod folder;
 pub mod list;
 mod names;
 pub(crate) mod own;
+mod own_metrics;
 mod prometheus;
 mod reload;
 pub(crate) mod remark;
@@ -21,6 +22,7 @@ pub(crate) mod review;
 mod schema;
 mod setting;
 mod source;
+mod things;
 mod unwatched;
 mod value;
 

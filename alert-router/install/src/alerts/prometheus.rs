@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Result, anyhow};
 use gjallarhorn_daemon::api::prometheus::query;
-use gjallarhorn_daemon::api::prometheus_pages::{Group, Rules};
+use gjallarhorn_daemon::api::prometheus_pages::{Group, Rule, Rules};
 use gjallarhorn_daemon::api::{Api, command_limits};
 use gjallarhorn_daemon::config::Config;
 use gjallarhorn_engine::Labels;
@@ -95,7 +95,9 @@ impl Loaded {
 
     /// Whether a setting has switched an alert off for a host.
     pub(super) fn is_off(&self, alert: &str, host: &str) -> bool {
-        let cases = || self.settings().filter(|case| is(case, "alertname", alert));
+        let is_of_hosts =
+            |case: &&Labels| is(case, "alertname", alert) && !case.contains_key("thing");
+        let cases = || self.settings().filter(is_of_hosts);
         let own = cases().find(|case| case.get("host").is_some_and(|name| names_host(name, host)));
         let case = own.or_else(|| cases().find(|case| !case.contains_key("host")));
         case.is_some_and(|case| is(case, "setting", "off"))
@@ -117,6 +119,18 @@ impl Loaded {
     pub(super) fn folder(&self) -> Option<&Path> {
         let mut groups = self.groups.iter();
         Path::new(&groups.find(|group| group.name == WATCHDOG_GROUP)?.file).parent()
+    }
+
+    /// The rules from the copies of a person's own files.
+    pub(super) fn own_rules(&self) -> impl Iterator<Item = &Rule> {
+        let is_own = |group: &&Group| {
+            let name = Path::new(&group.file).file_name().unwrap_or_default();
+            name.to_string_lossy().starts_with(OWN_PREFIX)
+        };
+        self.groups
+            .iter()
+            .filter(is_own)
+            .flat_map(|group| &group.rules)
     }
 
     /// Whether it loads just these copies of a person's own files, beside our rules.

@@ -15,7 +15,7 @@ use super::own::Own;
 use super::prometheus::{Difference, Known, Loaded, Named, api_at};
 use super::remark::{Remark, Verdict};
 use super::source::Source;
-use super::unwatched;
+use super::{own_metrics, things, unwatched};
 
 const APPLY: &str = "Run `sudo gjallarhorn-router alerts apply`";
 
@@ -39,6 +39,7 @@ pub(crate) async fn remarks(
     };
     let mut remarks = in_prometheus(source, &api, &loaded).await?;
     remarks.extend(of_own(own, Some(&loaded)));
+    remarks.extend(own_metrics::remarks(&api, &loaded).await);
     remarks.extend(unwatched::remarks(&api, &loaded).await);
     Ok(remarks)
 }
@@ -156,6 +157,7 @@ pub(crate) async fn doubts(source: &Source, api: Option<&Api>) -> Result<Vec<Rem
             .iter()
             .flat_map(|(alert, setting)| names(alert, setting));
         remarks.extend(unknown_names(api, names.collect()).await?);
+        remarks.extend(things::unknown(api, &source.settings).await?);
     }
     Ok(remarks)
 }

@@ -10,7 +10,7 @@ use gjallarhorn_rules::settings::SEVERITIES;
 use serde_json::{Map, Value, json};
 
 use super::file::files_of;
-use super::setting::Place;
+use super::setting::{Place, has_names};
 
 /// The schema as JSON.
 ///
@@ -67,7 +67,10 @@ fn setting(place: Place<'_>, alert: &Alert) -> Value {
             "description": number.unit, "type": ["number", "string"], "default": number.default,
             "minimum": number.min, "maximum": number.max,
         }),
-        None if ["hosts", "pools", "backups"].contains(&key) => {
+        None if key == "count" => {
+            json!({"description": "So many errors are accepted", "type": "integer", "minimum": 1})
+        }
+        None if has_names(key) => {
             json!({"type": "object", "additionalProperties": setting(place.below(key), alert)})
         }
         None => json!({"$ref": format!("#/definitions/{key}")}),
@@ -83,6 +86,9 @@ fn setting(place: Place<'_>, alert: &Alert) -> Value {
         "properties": Map::from_iter(keys.iter().map(|key| (key.clone(), value(key)))),
         "patternProperties": Map::from_iter(dashed),
     });
+    if place.takes_count() {
+        schema["type"] = json!(["object", "boolean", "string", "integer"]);
+    }
     if let Some(threshold) = number("threshold") {
         schema["type"] = json!(["object", "boolean", "string", "number"]);
         (schema["minimum"], schema["maximum"]) = (threshold.min.into(), threshold.max.into());

@@ -1,9 +1,9 @@
-//! Reads the setting of one alert, with its exceptions for hosts, pools and backups.
+//! Reads the setting of one alert, with its exceptions for hosts, pools, backups and things.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
-use gjallarhorn_rules::catalogue::Alert;
+use gjallarhorn_rules::catalogue::{Alert, KEYS_OF_THINGS, Thing};
 use gjallarhorn_rules::settings::{MAX_CASES, Setting, names_host};
 use serde::de::{Error, MapAccess, Visitor};
 
@@ -11,16 +11,18 @@ use super::names::{listed, shown, suggestion};
 use super::value::{self, Any, Text, once};
 
 pub(super) fn too_many(alert: &str) -> String {
-    format!("{alert} has more than {MAX_CASES} combinations of hosts, pools and backups.")
+    format!("{alert} has more than {MAX_CASES} combinations of hosts, pools, backups and things.")
 }
 
-/// The setting of an alert, or of one of its hosts, pools or backups.
+/// The setting of an alert, or of one of its hosts, pools, backups or things.
 #[derive(Clone, Copy)]
 pub(super) struct Place<'a> {
     name: &'a str,
     alert: &'a Alert,
     takes_hosts: bool,
     takes_subjects: bool,
+    /// What it is the setting of, below `units` and the like.
+    thing: Option<&'a Thing>,
 }
 
 impl<'a> Place<'a> {
@@ -30,14 +32,16 @@ impl<'a> Place<'a> {
             alert,
             takes_hosts: true,
             takes_subjects: true,
+            thing: None,
         }
     }
 
-    /// The place of the names below `hosts`, `pools` or `backups`.
+    /// The place of the names below `hosts`, `pools`, `backups` or the key of its things.
     pub(super) fn below(self, key: &str) -> Place<'a> {
         Place {
             takes_hosts: false,
             takes_subjects: key == "hosts",
+            thing: self.alert.thing.as_ref().filter(|thing| thing.key == key),
             ..self
         }
     }
@@ -57,13 +61,27 @@ impl<'a> Place<'a> {
             .iter()
             .filter(|_| self.takes_subjects)
             .map(|subject| format!("{}s", subject.kind));
-        let always = ["for", "severity", "enabled"].map(str::to_owned);
+        let things = self.alert.thing.iter().filter(|_| self.takes_subjects);
+        let count = self.takes_count().then_some("count");
+        let of_rule = ["for", "severity"].into_iter().filter(|_| self.has_rule());
+        let others = count.into_iter().chain(of_rule).chain(["enabled"]);
         threshold
             .chain(self.alert.numbers.keys().cloned())
-            .chain(always)
+            .chain(others.map(str::to_owned))
             .chain(hosts)
             .chain(subjects)
+            .chain(things.map(|thing| thing.key.clone()))
             .collect()
+    }
+
+    /// Whether a number alone is a count of errors that are accepted.
+    pub(super) fn takes_count(&self) -> bool {
+        self.thing.is_some_and(|thing| thing.count.is_some())
+    }
+
+    /// Whether it can have an alerting rule of its own.
+    fn has_rule(&self) -> bool {
+        self.thing.is_none_or(|thing| thing.labelled)
     }
 
     /// The key as the catalogue writes it. `threshold` becomes the name of its number.
@@ -76,9 +94,13 @@ impl<'a> Place<'a> {
         let keys = || keys.iter().map(String::as_str);
         match (key.as_str(), &self.alert.threshold) {
             ("threshold", Some(number)) => Ok(number.clone()),
+            ("threshold", None) if self.takes_count() => Ok("count".to_owned()),
             ("threshold", None) => Err(self.no_threshold()),
             _ if keys().any(|known| known == key) => Ok(key),
-            ("hosts" | "pools" | "backups", _) if self.takes_hosts => Err(format!(
+            ("for" | "severity", _) => Err(format!(
+                "`{key}` of {name} cannot be set for one thing, because no label of the alert names it. Set it for its host."
+            )),
+            _ if self.takes_hosts && has_names(&key) => Err(format!(
                 "{name} cannot be set for single {key}. Known here: {}.",
                 listed(keys())
             )),
@@ -123,11 +145,15 @@ impl<'a> Place<'a> {
                 "{} cannot be off: {why}. Give it `severity: info`.",
                 self.name
             )),
+            (Some(true), _) if !self.has_rule() => Err(format!(
+                "{} cannot be on for one thing, because no label of the alert names it. Switch the others off.",
+                self.name
+            )),
             (Some(is_on), _) => Ok(is_on),
         }
     }
 
-    /// Reads the value of a key that is not `hosts`, `pools` or `backups`.
+    /// Reads the value of a key that has no names below it.
     fn set(&self, setting: &mut Setting, key: &str, text: &str) -> Result<(), String> {
         let (values, name) = (&mut setting.values, self.name);
         match (key, self.alert.numbers.get(key)) {
@@ -143,6 +169,7 @@ impl<'a> Place<'a> {
                     value::number(&format!("{what} of {name}"), number, text)?,
                 );
             }
+            ("count", _) => values.count = Some(value::count(name, text)?),
             ("for", _) => values.wait = Some(value::wait(name, text)?),
             ("severity", _) => values.severity = Some(value::severity(name, text)?),
             _ => values.enabled = Some(self.switch(text)?),
@@ -156,6 +183,11 @@ impl<'a> Place<'a> {
             listed(self.keys().iter().map(String::as_str))
         )
     }
+}
+
+/// Whether this is `hosts`, `units` or another key with names below it.
+pub(super) fn has_names(key: &str) -> bool {
+    ["hosts", "pools", "backups"].contains(&key) || KEYS_OF_THINGS.contains(&key)
 }
 
 impl<'de> Visitor<'de> for Place<'_> {
@@ -209,6 +241,13 @@ impl<'de> Visitor<'de> for Place<'_> {
             map.next_key_seed(Text(|key: &str| once(&mut seen, &self.key(key)?)))?
         {
             let place = self.below(&key);
+            if let Some(thing) = place.thing {
+                let kind = &thing.kind;
+                let things = map.next_value_seed(Any(Exceptions { kind, place }))?;
+                let things = things.into_iter();
+                setting.things = things.map(|(name, one)| (name, one.values)).collect();
+                continue;
+            }
             match key.as_str() {
                 "hosts" => {
                     setting.hosts = map.next_value_seed(Any(Exceptions {
@@ -233,7 +272,7 @@ impl<'de> Visitor<'de> for Place<'_> {
     }
 }
 
-/// The settings by the names of hosts, pools or backups.
+/// The settings by the names of hosts, pools, backups or things.
 struct Exceptions<'a> {
     kind: &'a str,
     place: Place<'a>,
@@ -241,7 +280,10 @@ struct Exceptions<'a> {
 
 impl Exceptions<'_> {
     fn name(&self, before: &BTreeMap<String, Setting>, text: &str) -> Result<String, String> {
-        let name = value::name(self.kind, text)?;
+        let name = match self.place.thing {
+            Some(thing) => value::thing(thing, text)?,
+            None => value::name(self.kind, text)?,
+        };
         let is_same = |other: &&String| match self.kind {
             "host" => names_host(other, &name) || names_host(&name, other),
             _ => **other == name,
@@ -252,10 +294,9 @@ impl Exceptions<'_> {
                 self.kind
             )),
             None if before.len() >= MAX_CASES => Err(too_many(self.place.name)),
-            None if ["threshold", "for", "severity", "enabled"].contains(&text) => Err(format!(
-                "`{name}` belongs below the name of a {}.",
-                self.kind
-            )),
+            None if ["threshold", "for", "severity", "enabled", "count"].contains(&text) => Err(
+                format!("`{text}` belongs below the name of a {}.", self.kind),
+            ),
             None => Ok(name),
         }
     }
@@ -265,10 +306,11 @@ impl<'de> Visitor<'de> for Exceptions<'_> {
     type Value = BTreeMap<String, Setting>;
 
     fn expecting(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let key = self.place.thing.map(|thing| thing.key.clone());
+        let key = key.unwrap_or_else(|| format!("{}s", self.kind));
         write!(
             out,
-            "names with their settings, such as `{}s: {{NAME: off}}`",
-            self.kind
+            "names with their settings, such as `{key}: {{NAME: off}}`"
         )
     }
 

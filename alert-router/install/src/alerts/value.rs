@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::fmt;
 
-use gjallarhorn_rules::catalogue::{MAX_WAIT, Number, OFF, ON};
+use gjallarhorn_rules::catalogue::{MAX_WAIT, Number, OFF, ON, Thing};
 use gjallarhorn_rules::settings::SEVERITIES;
 use gjallarhorn_service::config::seconds_in_any_order;
 use serde::de::{self, DeserializeSeed, Deserializer, Visitor};
@@ -12,6 +12,9 @@ use super::names::{shown, suggestion};
 
 /// The longest name of a host, pool or backup, in bytes.
 const MAX_NAME: usize = 253;
+const MAX_COUNT: u64 = 1_000_000_000;
+/// The endings of the units that are watched.
+const UNIT_ENDINGS: [&str; 5] = [".service", ".socket", ".mount", ".timer", "*"];
 
 /// Reads a key or a single value as text, and converts it. An error made here gets the line of that
 /// text.
@@ -111,6 +114,20 @@ pub(super) fn wait(alert: &str, text: &str) -> Result<u64, String> {
     })
 }
 
+/// A count of errors that are accepted.
+pub(super) fn count(alert: &str, text: &str) -> Result<u64, String> {
+    let count = text
+        .parse()
+        .ok()
+        .filter(|count| (1..=MAX_COUNT).contains(count));
+    count.ok_or_else(|| {
+        format!(
+            "the count of {alert} cannot be `{}`: it is a whole number from 1 to {MAX_COUNT}, which the page of the alert shows.",
+            shown(text)
+        )
+    })
+}
+
 /// A severity.
 pub(super) fn severity(alert: &str, text: &str) -> Result<String, String> {
     let found = SEVERITIES
@@ -127,6 +144,43 @@ pub(super) fn severity(alert: &str, text: &str) -> Result<String, String> {
             "`severity` of {alert} cannot be `{}`: it is critical, warning or info.{hint}",
             shown(text)
         )
+    })
+}
+
+/// The name of a thing as its label has it. People leave out `.service`, and paste a URL.
+pub(super) fn thing(thing: &Thing, text: &str) -> Result<String, String> {
+    let checked = match thing.wildcards {
+        true => text.replace('*', "x"),
+        false => text.to_owned(),
+    };
+    if name(&thing.kind, &checked).is_err() {
+        let works = if thing.wildcards {
+            "only `*` works as a pattern"
+        } else {
+            "patterns do not work"
+        };
+        return Err(format!(
+            "`{}` is not the name of one {}. Give each its own line; {works}.",
+            shown(text),
+            thing.kind
+        ));
+    }
+
+    let has_ending = UNIT_ENDINGS.iter().any(|ending| text.ends_with(ending));
+    Ok(match thing.kind.as_str() {
+        "unit" if !has_ending => format!("{text}.service"),
+        "mountpoint" if !text.starts_with(['/', '*']) => {
+            return Err(format!(
+                "`{}` is not a mount point, which begins with `/`.",
+                shown(text)
+            ));
+        }
+        "mountpoint" if text.len() > 1 => text.strip_suffix('/').unwrap_or(text).to_owned(),
+        "website" => {
+            let rest = text.split_once("://").map_or(text, |(_, rest)| rest);
+            rest.strip_suffix('/').unwrap_or(rest).to_owned()
+        }
+        _ => text.to_owned(),
     })
 }
 

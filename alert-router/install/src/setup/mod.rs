@@ -79,7 +79,10 @@ pub fn run(options: &Options, flags: &SetupOptions) -> ExitCode {
 
 impl SetupOptions {
     fn names_hosts(&self) -> bool {
-        !self.hosts.is_empty() || !self.remove.is_empty() || self.partner.is_some()
+        !self.hosts.is_empty()
+            || !self.scrape.is_empty()
+            || !self.remove.is_empty()
+            || self.partner.is_some()
     }
 }
 

@@ -1,6 +1,7 @@
 //! The HTML of the page of an alert.
 
 use askama::Template;
+use gjallarhorn_daemon::accept;
 use gjallarhorn_daemon::explain::Story;
 use gjallarhorn_daemon::ledger::episodes::Episode;
 use gjallarhorn_daemon::time::{ago, day_and_time, formatted};

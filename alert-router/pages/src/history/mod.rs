@@ -268,7 +268,7 @@ fn severity(episode: &Episode) -> &'static str {
 fn mark(episode: &Episode) -> (&'static str, &'static str) {
     match episode.standing {
         _ if episode.is_maintenance => ("🔧", "soft"),
-        _ if episode.is_absence() => ("❔", "soft"),
+        _ if episode.is_absence() => ("⚪", "soft"),
         Standing::Firing => ("🔔", "bad"),
         Standing::Unknown => ("❔", "unknown"),
         Standing::Over => ("✅", "good"),

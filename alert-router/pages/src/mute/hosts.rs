@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use gjallarhorn_daemon::names::short;
 use gjallarhorn_daemon::shared::Shared;
-use gjallarhorn_engine::{FiringGroup, Labels};
+use gjallarhorn_engine::{FiringGroup, Labels, WHOLE_HOUSE};
 use gjallarhorn_text::host::is_same;
 
 use super::name::is_name;
@@ -71,11 +71,14 @@ impl Hosts {
         self.others.extend(FiringGroup::other_names(labels));
     }
 
-    /// Why a maintenance cannot have this name: a person means the whole house by it.
-    pub(crate) fn refusal(&self, wanted: &str) -> Option<&'static str> {
-        let is_known = self.names.contains(wanted) || self.others.contains(wanted);
-        (wanted.eq_ignore_ascii_case("all") && !is_known)
-            .then_some("There is no maintenance of the whole house. Start one for each host")
+    /// Whether Prometheus has named the hosts, and nothing has this name.
+    pub(crate) fn lacks(&self, wanted: &str) -> bool {
+        let is_host = self.names.iter().any(|name| is_same(name, wanted));
+        let is_other = self
+            .others
+            .iter()
+            .any(|name| name.eq_ignore_ascii_case(wanted));
+        self.is_complete && !is_host && !is_other && wanted != WHOLE_HOUSE
     }
 
     /// A sentence if nothing has this name, or if it is also that of a host.
@@ -84,6 +87,7 @@ impl Hosts {
         let host = self.names.iter().find(|name| is_same(name, wanted));
         let mut others = self.others.iter();
         match (host, others.any(|name| name.eq_ignore_ascii_case(wanted))) {
+            _ if wanted == WHOLE_HOUSE => None,
             (Some(host), true) => Some(format!(
                 "{wanted} names a backup, website or other thing, and also the host {host}. The alerts of both are held."
             )),

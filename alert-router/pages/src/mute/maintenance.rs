@@ -10,7 +10,7 @@ use std::time::Duration;
 use askama::Template;
 use gjallarhorn_daemon::access::redirect;
 use gjallarhorn_daemon::text::natural_order;
-use gjallarhorn_engine::Timestamp;
+use gjallarhorn_engine::{Timestamp, WHOLE_HOUSE};
 use gjallarhorn_service::address::encoded_path;
 use gjallarhorn_service::http::{Answer, Head, Request, Route};
 use gjallarhorn_text::duration::exact;
@@ -77,6 +77,7 @@ async fn list(controls: &Controls, head: &Head) -> Answer {
         .names
         .into_iter()
         .chain(typed.flatten())
+        .chain([WHOLE_HOUSE.to_owned()])
         .map(|host| (host, None))
         .collect();
     let now = controls.shared.clock.now();
@@ -88,7 +89,7 @@ async fn list(controls: &Controls, head: &Head) -> Answer {
             .map(|(host, until)| (host.to_owned(), Some(until))),
     );
     let mut hosts = Vec::from_iter(hosts.into_iter().filter(|(host, _)| is_name(host)));
-    hosts.sort_by_cached_key(|(host, _)| natural_order(host));
+    hosts.sort_by_cached_key(|(host, _)| (host == WHOLE_HOUSE, natural_order(host)));
     answer(
         200,
         &List {
@@ -137,14 +138,15 @@ fn parse(path: &str) -> Option<Wish> {
 async fn confirm(controls: &Controls, wish: &Wish) -> Answer {
     let Wish { host, minutes } = wish;
     let hosts = controls.hosts().await;
-    if let Some(why) = hosts.refusal(host).filter(|_| *minutes > 0) {
-        return answer(400, &Notice::new(why, ""));
-    }
 
     let (question, warning, button) = match *minutes {
         0 => (format!("End the maintenance of {host}?"), None, "End it"),
         _ => (
-            format!("No messages about {host} for {}?", exact(minutes * 60)),
+            format!(
+                "No messages about {} for {}?",
+                name::in_words(host),
+                exact(minutes * 60)
+            ),
             hosts.warning(host),
             "Start",
         ),

@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use gjallarhorn_daemon::control::MAINTENANCE_PATH;
 use gjallarhorn_daemon::text::first_names;
+use gjallarhorn_engine::WHOLE_HOUSE;
 use gjallarhorn_service::config::Span;
 use gjallarhorn_service::http::{Answer, Head, Route};
 use gjallarhorn_text::host::is_same;
@@ -20,6 +21,9 @@ use crate::Controls;
 const USAGE: &str = "write the host and the time, such as ?host=odin&time=30m";
 const TIME_REFUSED: &str =
     "This is not a time. Write one such as 30m or 2h. 0s ends a maintenance, and 7d is the longest";
+
+/// One that is forgotten must not hide a dead disk for days.
+const LONGEST_FOR_ALL: Duration = Duration::from_secs(12 * 3600);
 
 /// The HTTP route.
 #[must_use]
@@ -40,11 +44,7 @@ async fn answer(controls: Arc<Controls>, head: Head) -> Answer {
     // It begins all the same: a script may name a host that Prometheus does not scrape.
     let mut warning = None;
     if !time.is_zero() {
-        let hosts = controls.hosts().await;
-        if let Some(why) = hosts.refusal(&host) {
-            return Answer::text(400, format!("{why}.\n"));
-        }
-        warning = hosts.warning(&host);
+        warning = controls.hosts().await.warning(&host);
     }
     let warning = warning
         .map(|text| format!("Warning: {text}\n"))
@@ -62,7 +62,8 @@ async fn answer(controls: Arc<Controls>, head: Head) -> Answer {
         Ok(()) => Answer::text(
             200,
             format!(
-                "{warning}No messages about {host} for {}. If something is wrong then, you get one message.\n",
+                "{warning}No messages about {} for {}. If something is wrong then, you get one message.\n",
+                name::in_words(&host),
                 head.query_decoded("time").unwrap_or_default()
             ),
         ),
@@ -90,5 +91,8 @@ fn parse(head: &Head) -> Result<(String, Duration), &'static str> {
 
     let text: StrDeserializer<'_, Error> = time.as_str().into_deserializer();
     let time = Span::<0, { 7 * 86_400 }>::deserialize(text).map_err(|_| TIME_REFUSED)?;
+    if host == WHOLE_HOUSE && time.get() > LONGEST_FOR_ALL {
+        return Err("A maintenance of the whole house lasts at most 12h");
+    }
     Ok((host, time.get()))
 }

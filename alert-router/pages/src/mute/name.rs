@@ -1,5 +1,6 @@
 //! The name of a maintenance, from what a person has typed or pasted.
 
+use gjallarhorn_engine::WHOLE_HOUSE;
 use gjallarhorn_text::host::is_ip;
 use url::Url;
 
@@ -25,12 +26,23 @@ pub(super) fn meant_by(typed: &str) -> Option<String> {
     let typed = typed.trim();
     let name = if typed.contains("://") {
         of_url(&Url::parse(typed).ok()?)?
+    } else if typed.eq_ignore_ascii_case(WHOLE_HOUSE) {
+        WHOLE_HOUSE.to_owned()
     } else if is_ip(typed) {
         typed.to_owned()
     } else {
         typed.strip_suffix(':').unwrap_or(typed).to_owned()
     };
     is_name(&name).then_some(name)
+}
+
+/// What a maintenance of this name is about, in a sentence.
+pub(super) fn in_words(name: &str) -> &str {
+    if name == WHOLE_HOUSE {
+        "the whole house"
+    } else {
+        name
+    }
 }
 
 /// As the role `house` names a website: without the scheme, the usual port and the query.

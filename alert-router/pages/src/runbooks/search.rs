@@ -15,6 +15,19 @@ const MAX_WORDS: usize = 8;
 /// The most characters of the sentence that is shown of a section.
 const MAX_EXCERPT: usize = 200;
 
+const SMALL_WORDS: [&str; 9] = ["a", "an", "how", "i", "is", "my", "of", "the", "to"];
+/// What people type, and what the manual calls it.
+const OTHER_WORDS: [(&str, &str); 6] = [
+    ("email", "mail"),
+    ("e-mail", "mail"),
+    ("power outage", "power cut"),
+    ("power failure", "power cut"),
+    ("blackout", "power cut"),
+    ("drive", "disk"),
+];
+/// Has the table of common troubles.
+const TROUBLES: &str = include_str!("../../../../docs/answer.md");
+
 /// What a person has typed into the search field.
 pub(super) struct Question {
     text: String,
@@ -57,16 +70,12 @@ impl Question {
 
     fn new(typed: &str) -> Question {
         let text: String = typed.trim().chars().take(MAX_QUESTION).collect();
-        let words = text.split_whitespace();
-        let words = words.map(|word| word.trim_matches(|letter: char| !letter.is_alphanumeric()));
-        let words = words.filter(|word| !word.is_empty()).take(MAX_WORDS);
-        // "disks" finds "disk" too.
-        let stem = |word: &str| match word.strip_suffix('s') {
-            Some(stem) if stem.len() > 3 => stem.to_lowercase(),
-            _ => word.to_lowercase(),
-        };
+        let mut typed = format!(" {} ", text.to_lowercase());
+        for (other, ours) in OTHER_WORDS {
+            typed = typed.replace(&format!(" {other} "), &format!(" {ours} "));
+        }
         Question {
-            words: words.map(stem).collect(),
+            words: stems(&typed).into_iter().take(MAX_WORDS).collect(),
             text,
         }
     }
@@ -97,17 +106,33 @@ impl Question {
         hits
     }
 
-    /// How many of the words a text has.
+    /// How many of the words a text has, at the beginning of its own: "ups" is not in "backups".
     fn count(&self, text: &str) -> usize {
-        let text = text.to_lowercase();
-        self.words
-            .iter()
-            .filter(|word| text.contains(*word))
-            .count()
+        let own = stems(text);
+        let has = |word: &&String| own.iter().any(|own| own.starts_with(*word));
+        self.words.iter().filter(has).count()
+    }
+
+    /// Whether a text has the words one after the other.
+    fn has_phrase(&self, text: &str) -> bool {
+        stems(text)
+            .windows(self.words.len())
+            .any(|own| own == self.words)
+    }
+
+    /// Whether the manual's table of common troubles leads from these words to a runbook.
+    fn is_common(&self, runbook: &str) -> bool {
+        let rows = TROUBLES
+            .lines()
+            .filter_map(|line| line.strip_prefix('|')?.split_once('|'));
+        rows.filter(|(_, alerts)| alerts.contains(&format!("[{runbook}]")))
+            .any(|(trouble, _)| self.count(trouble) == self.words.len())
     }
 
     fn best(&self, path: &str, markdown: &str) -> Option<Hit> {
-        if self.count(markdown) < self.words.len() {
+        let is_common = self.is_common(path.rsplit('/').next()?);
+        let lower = markdown.to_lowercase();
+        if !is_common && !self.words.iter().all(|word| lower.contains(word)) {
             return None;
         }
         let sections = sections(markdown);
@@ -122,7 +147,10 @@ impl Question {
                     format!("{path}#{}", section.anchor),
                 ),
             };
-            if self.count(&format!("{title} {}", section.lines.join(" "))) < self.words.len() {
+            let is_common = is_common && index == 0;
+            if !is_common
+                && self.count(&format!("{title} {}", section.lines.join(" "))) < self.words.len()
+            {
                 continue;
             }
 
@@ -133,13 +161,14 @@ impl Question {
                 .rev()
                 .max_by_key(|line| self.count(line));
             let first = sections[0].lines.first().filter(|_| index == 0);
-            let phrase = self.words.join(" ");
             let rank = 8 * self.count(&section.heading)
                 + 4 * self.count(page)
-                + 8 * usize::from(spaced(&section.heading).contains(&phrase))
+                + 8 * usize::from(self.has_phrase(&section.heading))
                 + 3 * first.map_or(0, |line| self.count(line))
                 + 2 * best.map_or(0, |line| self.count(line))
-                + 3 * usize::from(best.is_some_and(|line| line.to_lowercase().contains(&phrase)));
+                + 12 * usize::from(section.lines.iter().any(|line| self.has_phrase(line)))
+                + 6 * usize::from(path.contains("/docs/"))
+                + 40 * usize::from(is_common);
             hits.push(Hit {
                 path,
                 title,
@@ -167,6 +196,26 @@ impl Question {
             start.rsplit_once(' ').map_or(start, |(words, _)| words)
         )
     }
+}
+
+/// The words of a text that matter, in lower case. "disks" is "disk", and `PiTooHot` three words.
+fn stems(text: &str) -> Vec<String> {
+    let words = text.split(|letter: char| !letter.is_alphanumeric());
+    let parts = words.flat_map(|word| {
+        let is_name =
+            word.chars().skip(1).any(char::is_uppercase) && word.chars().any(char::is_lowercase);
+        let parts = if is_name { spaced(word) } else { String::new() };
+        let parts = Vec::from_iter(parts.split(' ').map(str::to_lowercase));
+        [word.to_lowercase()].into_iter().chain(parts)
+    });
+    let stem = |word: String| match word.strip_suffix('s') {
+        Some(stem) if stem.len() > 3 => stem.to_owned(),
+        _ => word,
+    };
+    parts
+        .filter(|word| !word.is_empty() && !SMALL_WORDS.contains(&word.as_str()))
+        .map(stem)
+        .collect()
 }
 
 fn sections(markdown: &str) -> Vec<Section> {
@@ -219,6 +268,12 @@ mod tests {
             ("turn alert off", "alert-settings.md#turn-an-alert-off"),
             ("pool degraded", "/runbooks/ZfsPoolDegraded"),
             ("quiet hours", "holds.md"),
+            ("email", "docs/mail.md"),
+            ("UPS", "/runbooks/MainsLost"),
+            ("power outage", "/runbooks/MainsLost"),
+            ("add a host", "install.md"),
+            ("restore a backup", "restore.md"),
+            ("ZfsPoolDegraded", "/runbooks/ZfsPoolDegraded"),
         ] {
             let hits = Question::new(words).search(manual::pages());
             let first = Vec::from_iter(hits.iter().take(3).map(|hit| &hit.path));

@@ -17,6 +17,7 @@ use super::judged::Judged;
 use crate::Controls;
 use crate::facts::muted::Entry;
 use crate::facts::{delivery, order, problems};
+use crate::verdicts::Verdict;
 use crate::wall::prometheus::{NO_EXPORTER, NO_PROMETHEUS};
 
 /// The jobs are those of the rules.
@@ -29,7 +30,18 @@ pub(crate) fn route(status: &Arc<Status>) -> Route {
 }
 
 async fn answer(status: Arc<Status>) -> Answer {
-    let (judged, hosts) = tokio::join!(status.judged(), hosts(&status.controls));
+    let (mut judged, hosts) = tokio::join!(status.judged(), hosts(&status.controls));
+
+    // The list of hosts is newer than the numbers that all screens share.
+    let is_any_down = hosts.iter().flatten().any(|host| !host.up);
+    if is_any_down
+        && judged.overall.verdict == Verdict::Healthy
+        && let Some(prometheus) = status.controls.prometheus.as_ref()
+    {
+        prometheus.expire().await;
+        judged = status.judged().await;
+    }
+
     let overview = overview(&status.controls.shared, judged, hosts);
 
     match serde_json::to_string_pretty(&overview) {

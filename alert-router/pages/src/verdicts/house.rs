@@ -72,6 +72,7 @@ pub(crate) fn house(tiles: &[Tile], details: &Details, problem: Option<String>) 
 
     House {
         subjects,
+        accepted: details.accepted.clone(),
         uncopied: (is_known || !uncopied.is_empty()).then_some(uncopied),
         uncopied_incomplete,
         subjects_problem: problem,

@@ -16,7 +16,8 @@ pub(crate) struct Overall {
     pub verdict: Verdict,
     /// A few words, for which the wall has room.
     pub title: String,
-    /// The worst thing that has led to the verdict; `None` if all is well. It may have a user's text.
+    /// The worst thing that has led to the verdict; `None` if all is well. It may have a user's
+    /// text.
     pub reason: Option<String>,
 }
 

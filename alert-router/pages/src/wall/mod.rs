@@ -8,6 +8,7 @@
 //! `figures`, `basics`, `disks` and `supply` have the numbers of each kind of tile, and `reasons`
 //! finds the words for each alert. The colours are those of [`crate::verdicts`].
 
+mod accepted;
 mod alerts;
 mod basics;
 mod disks;

@@ -109,6 +109,11 @@ impl Prometheus {
         (last.numbers.clone(), last.details.clone())
     }
 
+    /// Somebody has seen that the last answer is out of date.
+    pub(crate) async fn expire(&self) {
+        self.last.lock().await.asked = None;
+    }
+
     fn alerts(&self) -> u64 {
         let mut hasher = DefaultHasher::new();
         if let Some(shared) = &self.shared {

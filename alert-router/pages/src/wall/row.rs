@@ -4,6 +4,7 @@ use gjallarhorn_daemon::text::{first_names, printable};
 use gjallarhorn_daemon::time::time_of_day;
 use sha2::{Digest, Sha256};
 
+use super::accepted;
 use super::basics::Cell;
 use super::figures::Figure;
 use super::marks::{self, Mark};
@@ -59,13 +60,15 @@ impl Row {
     }
 
     /// `reasons` are the alerts about the service that the band does not show.
-    pub(super) fn of_service(service: &Service, reasons: Vec<Reason>) -> Row {
+    pub(super) fn of_service(service: &Service, details: &Details, reasons: Vec<Reason>) -> Row {
         let place = (service.name, service.ups.as_deref().unwrap_or_default());
         let mut row = Row::new(None, place, service.state, reasons);
         row.value.clone_from(&service.value);
         if service.alerts.is_empty() {
             row.say(service.trouble.clone());
         }
+        let own = accepted::of_service(&details.accepted, service);
+        row.details.extend(accepted::words(&own));
         row
     }
 
@@ -81,6 +84,8 @@ impl Row {
             Kind::Host => row.host(tile, details),
             Kind::Alert => {}
         }
+        let own = accepted::of_tile(&details.accepted, tile);
+        row.details.extend(accepted::words(&own));
         if tile.state > State::Ok {
             row.explain(tile, details);
         }

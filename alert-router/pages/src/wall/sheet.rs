@@ -1,5 +1,8 @@
 //! What a tap on a tile opens: all that the wall knows about it.
 
+use gjallarhorn_daemon::control::house::Accepted;
+
+use super::accepted;
 use super::basics::Basics;
 use super::disks::{Disk, Disks};
 use super::figures::{Figure, Figures};
@@ -44,7 +47,7 @@ impl Sheet {
     /// `row` has no reasons of alerts. Those are in `alerts`.
     pub(super) fn of_tile(tile: &Tile, row: Row, alerts: Vec<Reason>, details: &Details) -> Sheet {
         let Details { figures, disks, .. } = details;
-        let tables = match tile.kind {
+        let mut tables = match tile.kind {
             Kind::Pool => vec![("Disks", disks.of_tile(tile).map(disk).collect())],
             Kind::Cluster => vec![("Members", members(tile, details))],
             Kind::Backup => vec![("Runs", backup(tile, figures))],
@@ -59,15 +62,22 @@ impl Sheet {
             ],
             Kind::Alert => Vec::new(),
         };
+        tables.push(of_accepted(accepted::of_tile(&details.accepted, tile)));
         Sheet::new(row, alerts, tables)
     }
 
-    pub(super) fn of_service(service: &Service, alerts: Vec<Reason>, supply: &Supply) -> Sheet {
+    pub(super) fn of_service(service: &Service, alerts: Vec<Reason>, details: &Details) -> Sheet {
+        let supply = &details.supply;
         let table = match &service.ups {
             Some(name) => ("UPS", ups(name, supply)),
             None => ("Probes", probes(supply)),
         };
-        Sheet::new(Row::of_service(service, Vec::new()), alerts, vec![table])
+        let own = of_accepted(accepted::of_service(&details.accepted, service));
+        Sheet::new(
+            Row::of_service(service, details, Vec::new()),
+            alerts,
+            vec![table, own],
+        )
     }
 
     /// Gives its alerts the order of the band and the list below it. Other reasons follow.
@@ -90,6 +100,11 @@ impl Sheet {
             tables,
         }
     }
+}
+
+fn of_accepted(own: Vec<&Accepted>) -> (&'static str, Vec<Line>) {
+    let of_one = |one: &Accepted| line(&name(&one.name), format!("{}: {}", one.alert, one.setting));
+    ("Accepted", own.into_iter().map(of_one).collect())
 }
 
 impl Table {

@@ -4,7 +4,8 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::alerts;
+use gjallarhorn_daemon::control::house::Accepted;
+
 use super::basics::{self, Basics};
 use super::disks::{self, Disks};
 use super::figures::{self, Figures};
@@ -13,6 +14,7 @@ use super::reasons::Reasons;
 use super::supply::{self, Service, Supply};
 use super::tile::Places;
 pub(crate) use super::tile::{Alert, Kind, State, Tile};
+use super::{accepted, alerts};
 use crate::facts::read_back::{self, Share};
 use crate::verdicts::judged::Queried as _;
 use crate::verdicts::{self, judged};
@@ -36,6 +38,7 @@ pub fn queries() -> Vec<String> {
         .chain(disks::queries())
         .chain(supply::queries())
         .chain(basics::queries())
+        .chain([accepted::query()])
         .chain([(READ_BACK.to_owned(), named::fresh(read_back::QUERY))]);
     let mut queries = named::queries(parts);
     queries.push(alerts::QUERY.to_owned());
@@ -51,6 +54,7 @@ pub(crate) struct Details {
     pub(super) basics: Basics,
     pub(crate) disks: Disks,
     pub(crate) supply: Supply,
+    pub(crate) accepted: Vec<Accepted>,
     /// All alerts in Prometheus.
     pub(crate) alerts: Vec<Alert>,
     /// Whether alerts can fire.
@@ -93,6 +97,7 @@ pub(crate) fn read(mut responses: Vec<Vec<Series>>) -> (Vec<Tile>, Details) {
         basics: Basics::of(&answer),
         disks: Disks::of(&answer),
         supply: Supply::of(answer.clone()),
+        accepted: accepted::of(&answer),
         alerts,
         has_rules: judged::is_proven(&answer),
     };

@@ -146,7 +146,7 @@ fn supply(details: &Details, reasons: &Reasons) -> Vec<Row> {
         services.sort_by_key(|service| Reverse(service.state));
         services.truncate(SERVICES);
     }
-    let row = |one: &Service| Row::of_service(one, reasons.short(&one.alerts));
+    let row = |one: &Service| Row::of_service(one, details, reasons.short(&one.alerts));
     let mut rows: Vec<Row> = services.iter().map(row).collect();
     // The name of a UPS only tells two apart.
     if services.iter().filter(|one| one.ups.is_some()).count() == 1 {
@@ -164,10 +164,10 @@ fn sheet(id: &str, tiles: &[Tile], details: &Details, reasons: &Reasons) -> Opti
             return Some(Sheet::of_tile(tile, row, alerts, details));
         }
     }
-    let is_it = |service: &Service| Row::of_service(service, Vec::new()).id == id;
+    let is_it = |service: &Service| Row::of_service(service, details, Vec::new()).id == id;
     let service = details.services().into_iter().find(is_it)?;
     let alerts = reasons.whole(&service.alerts);
-    Some(Sheet::of_service(&service, alerts, &details.supply))
+    Some(Sheet::of_service(&service, alerts, details))
 }
 
 impl State {

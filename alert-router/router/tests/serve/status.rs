@@ -286,11 +286,18 @@ fn each_screen_has_the_same_title_and_reason() {
 }
 
 #[test]
-fn there_is_no_maintenance_of_the_whole_house() {
+fn a_maintenance_of_the_whole_house_lasts_at_most_twelve_hours() {
     let router = Router::with_token("");
-    let (code, text) = router.command(&["maintenance", "all", "1h"]);
-    assert!(code != Some(0) && text.contains("whole house"), "{text}");
+    let (code, text) = router.command(&["maintenance", "all", "13h"]);
+    assert!(code != Some(0) && text.contains("at most 12h"), "{text}");
     assert_eq!(status(&router)["muted"], json!([]));
+
+    let (_, text) = router.command(&["maintenance", "ALL", "12h"]);
+    assert!(
+        text.starts_with("No messages about the whole house for 12h."),
+        "{text}"
+    );
+    router.until("/preview", "the alerts of the whole house are held back");
 }
 
 #[test]

@@ -74,8 +74,17 @@ returns its result as text, or puts it into the dictionary `into`. A value of nu
 {{- include "gjallarhorn.alerts.fail" (printf "`enabled` of %s cannot be `%s`: it is true or false." .name .text) }}
 {{- else if and (eq $switch "off") .alert.needed }}
 {{- include "gjallarhorn.alerts.fail" (printf "%s cannot be off: %s. Give it `severity: info`." .name .alert.needed) }}
+{{- else if and (eq $switch "on") .isUnlabelled }}
+{{- include "gjallarhorn.alerts.fail"
+      (printf "%s cannot be on for one thing, because no label of the alert names it. Switch the others off." .name) }}
 {{- end }}
 {{- $_ := set .into "enabled" $switch }}
+{{- else if eq .key "count" }}
+{{- if not (regexMatch "^([1-9][0-9]{0,8}|1000000000)$" .text) }}
+{{- include "gjallarhorn.alerts.fail" (printf "the count of %s cannot be `%s`: it is a whole number from 1 to 1000000000, which the page of the alert shows."
+      .name .text) }}
+{{- end }}
+{{- $_ := set .into "count" .text }}
 {{- else if eq .key "for" }}
 {{- $_ := set .into "for" (include "gjallarhorn.alerts.wait" .) }}
 {{- else if eq .key "severity" }}
@@ -105,15 +114,18 @@ returns its result as text, or puts it into the dictionary `into`. A value of nu
 {{- .alert.threshold }}
 {{- end }}
 
-{{/* Puts the setting `given` of an alert into `into`: `values`, `hosts` and `subjects`. `level` is alert, host or subject. */}}
+{{/* Puts the setting `given` of an alert into `into`: `values`, `hosts`, `subjects` and `things`. `level` is alert, host, subject or thing. */}}
 {{- define "gjallarhorn.alerts.setting" }}
 {{- $name := .name }}{{ $alert := .alert }}{{ $given := .given }}
 {{- $values := dict }}
-{{- $_ := merge .into (dict "hosts" dict "subjects" dict) }}{{ $_ = set .into "values" $values }}
+{{- $_ := merge .into (dict "hosts" dict "subjects" dict "things" dict) }}{{ $_ = set .into "values" $values }}
+{{- $takesCount := and (eq .level "thing") (hasKey ($alert.thing | default dict) "count") }}
+{{- $isUnlabelled := and (eq .level "thing") (not ($alert.thing).labelled) }}
 {{- $keys := concat (ternary list (list "threshold") (empty $alert.threshold)) (keys ($alert.numbers | default dict) | sortAlpha)
-      (list "for" "severity" "enabled") }}
+      (ternary (list "count") list $takesCount) (ternary list (list "for" "severity") $isUnlabelled) (list "enabled") }}
 {{- if and $alert.host_label (eq .level "alert") }}{{ $keys = append $keys "hosts" }}{{ end }}
-{{- if and $alert.subject (ne .level "subject") }}{{ $keys = append $keys (print $alert.subject.kind "s") }}{{ end }}
+{{- if and $alert.subject (has .level (list "alert" "host")) }}{{ $keys = append $keys (print $alert.subject.kind "s") }}{{ end }}
+{{- if and $alert.thing (has .level (list "alert" "host")) }}{{ $keys = append $keys $alert.thing.key }}{{ end }}
 {{- $advice := printf "Write `on`, `off`, or some of these keys below it: %s." (join ", " $keys) }}
 {{- if not (kindIs "map" $given) }}
 {{- $text := include "gjallarhorn.alerts.text" $given }}
@@ -128,21 +140,27 @@ returns its result as text, or puts it into the dictionary `into`. A value of nu
 {{- range $written, $value := $given }}
 {{- if not (kindIs "invalid" $value) }}
 {{- $key := lower $written | replace "-" "_" }}
-{{- $isScope := has $key (list "hosts" "pools" "backups") }}
-{{- if eq $key "threshold" }}{{ $key = include "gjallarhorn.alerts.threshold" $ }}{{ end }}
+{{- $isScope := has $key (concat (list "hosts" "pools" "backups") $alert.typed.things) }}
+{{- if and (eq $key "threshold") $takesCount }}{{ $key = "count" }}
+{{- else if eq $key "threshold" }}{{ $key = include "gjallarhorn.alerts.threshold" $ }}{{ end }}
 {{- if has $key $seen }}
 {{- include "gjallarhorn.alerts.fail" (printf "`%s` of %s is given twice. Put its settings in one place." $key $name) }}
 {{- else if and (not (has $key $keys)) $isScope (eq $.level "alert") }}
 {{- include "gjallarhorn.alerts.fail" (printf "%s cannot be set for single %s. Known here: %s." $name $key (join ", " $keys)) }}
+{{- else if and $isUnlabelled (has $key (list "for" "severity")) }}
+{{- include "gjallarhorn.alerts.fail"
+      (printf "`%s` of %s cannot be set for one thing, because no label of the alert names it. Set it for its host." $key $name) }}
 {{- else if not (has $key $keys) }}
 {{- include "gjallarhorn.alerts.fail" (printf "unknown key `%s` for %s. Known here: %s.%s" $written $name (join ", " $keys)
       (include "gjallarhorn.alerts.suggestion" (dict "name" $written "known" $keys))) }}
+{{- else if has $key $alert.typed.things }}
+{{- include "gjallarhorn.things.read" (dict "name" $name "alert" $alert "given" $value "into" $.into.things) }}
 {{- else if $isScope }}
 {{- include "gjallarhorn.alerts.exceptions" (dict "name" $name "alert" $alert "given" $value "kind" (trimSuffix "s" $key)
       "into" (get $.into (ternary "hosts" "subjects" (eq $key "hosts")))) }}
 {{- else }}
 {{- include "gjallarhorn.alerts.value"
-      (dict "name" $name "alert" $alert "key" $key "text" (include "gjallarhorn.alerts.text" $value) "into" $values) }}
+      (dict "name" $name "alert" $alert "key" $key "text" (include "gjallarhorn.alerts.text" $value) "isUnlabelled" $isUnlabelled "into" $values) }}
 {{- end }}
 {{- $seen = append $seen $key }}
 {{- end }}
@@ -184,29 +202,36 @@ returns its result as text, or puts it into the dictionary `into`. A value of nu
 {{- end }}
 
 {{/*
-Puts the `cases` of an alert into `into`. Each has `host` and `subject` (empty for all others), the names of those that have cases of
+Puts the `cases` of an alert into `into`. Each has `host`, `subject` and `thing` (empty for all others), the names of those that have cases of
 their own, the most specific `values`, and `on`. `included` says whether the alert is on without a setting.
 */}}
 {{- define "gjallarhorn.alerts.cases" }}
 {{- $all := .setting }}
-{{- $nothing := dict "values" dict "subjects" dict }}
+{{- $nothing := dict "values" dict "subjects" dict "things" dict "own" list }}
+{{- include "gjallarhorn.things.sort" (dict "name" .name "all" $all) }}
 {{- $cases := list }}{{ $isOn := false }}{{ $isUnsaid := false }}
-{{- $hosts := keys $all.hosts | sortAlpha }}
+{{- $hosts := list }}
+{{- range $host, $one := $all.hosts }}{{ if or $one.values $one.subjects $one.own (not $one.things) }}{{ $hosts = append $hosts $host }}{{ end }}{{ end }}
 {{- range $host := append $hosts "" }}
 {{- $ofHost := get $all.hosts $host | default $nothing }}
 {{- $subjects := keys $all.subjects $ofHost.subjects | uniq | sortAlpha }}
+{{- $things := concat $all.own $ofHost.own | uniq | sortAlpha }}
 {{- range $subject := append $subjects "" }}
-{{- $values := dict }}
-{{- range compact (list $all $ofHost (get $all.subjects $subject) (get $ofHost.subjects $subject)) }}
+{{- range $thing := append $things "" }}
+{{- $values := dict }}{{ $except := list }}
+{{- range without $things $thing }}{{ if include "gjallarhorn.things.names" (list $thing .) }}{{ $except = append $except . }}{{ end }}{{ end }}
+{{- range compact (list $all $ofHost (get $all.subjects $subject) (get $ofHost.subjects $subject) (get $all.things $thing) (get $ofHost.things $thing)) }}
 {{- range $key, $value := .values }}{{ $_ := set $values $key $value }}{{ end }}
 {{- end }}
-{{- $changes := not (empty (omit $values "enabled")) }}
+{{- $changes := not (empty (omit $values "enabled" "count")) }}
 {{- $on := ternary (eq (get $values "enabled") "on") (or $.included $changes) (hasKey $values "enabled") }}
 {{- $isOn = or $isOn $on }}{{ $isUnsaid = or $isUnsaid (not (hasKey $values "enabled")) }}
 {{- $cases = append $cases
-      (dict "host" $host "hosts" $hosts "subject" $subject "subjects" $subjects "values" $values "changes" $changes "on" $on) }}
+      (dict "host" $host "hosts" $hosts "subject" $subject "subjects" $subjects "thing" $thing "things" $things "except" $except
+        "values" $values "changes" $changes "on" $on) }}
 {{- if gt (len $cases) 100 }}
-{{- include "gjallarhorn.alerts.fail" (printf "%s has more than 100 combinations of hosts, pools and backups." $.name) }}
+{{- include "gjallarhorn.alerts.fail" (printf "%s has more than 100 combinations of hosts, pools, backups and things." $.name) }}
+{{- end }}
 {{- end }}
 {{- end }}
 {{- end }}
@@ -266,11 +291,12 @@ their own, the most specific `values`, and `on`. `included` says whether the ale
 {{- end }}
 {{- range $name, $alert := $catalogue }}
 {{- if has $alert.path $paths }}
-{{- $setting := get $settings $name | default (dict "values" dict "hosts" dict "subjects" dict) }}
+{{- $setting := get $settings $name | default (dict "values" dict "hosts" dict "subjects" dict "things" dict) }}
 {{- include "gjallarhorn.alerts.cases"
       (dict "name" $name "setting" $setting "isSet" (hasKey $settings $name) "included" (has $alert.path $included) "into" $alert) }}
 {{- $first := first $alert.cases }}
-{{- if or (gt (len $alert.cases) 1) (not $first.on) $first.changes }}{{ $_ := set $changed $name $alert }}{{ end }}
+{{- if $alert.thing }}{{ include "gjallarhorn.accepted" (dict "name" $name "alert" $alert "all" $setting) }}{{ end }}
+{{- if or $alert.accepted (gt (len $alert.cases) 1) (not $first.on) $first.changes }}{{ $_ := set $changed $name $alert }}{{ end }}
 {{- end }}
 {{- end }}
 {{- $_ := set .into "paths" (uniq $paths) }}{{ $_ = set .into "changed" $changed }}

@@ -20,13 +20,16 @@ of both. A variant is one rule of an alert for one case: `name`, `alert`, `templ
 {{- define "gjallarhorn.rules.prepare" }}
 {{- $alert := .alert }}{{ $case := .case }}{{ $values := .case.values }}{{ $shipped := .template.severity }}
 {{- $filters := list }}{{ $matchers := "" }}
-{{- range list (list $alert.host_label $case.host $case.hosts "(?i)(%s)([.:].*)?") (list ($alert.subject).label $case.subject $case.subjects "%s") }}
+{{- range $at, $_ := list (list $alert.host_label $case.host $case.hosts "(?i)(%s)([.:].*)?") (list ($alert.subject).label $case.subject $case.subjects "%s")
+      (list ($alert.thing).label $case.thing $case.things "%s") (list ($alert.thing).label "" $case.except "%s") }}
 {{- if index . 2 }}
 {{- $names := list }}
-{{- range ternary (index . 2) (list (index . 1)) (empty (index . 1)) }}{{ $names = append $names (regexQuoteMeta .) }}{{ end }}
+{{- range ternary (index . 2) (list (index . 1)) (empty (index . 1)) }}{{ $names = append $names (include "gjallarhorn.things.pattern" .) }}{{ end }}
 {{- $filter := dict "label" (first .) "pattern" (printf (last .) (join "|" $names) | quote) "negated" (empty (index . 1)) }}
 {{- $filters = append $filters $filter }}
+{{- if or (lt $at 2) $alert.thing.labelled }}
 {{- $matchers = print $matchers "," $filter.label (ternary "!~" "=~" $filter.negated) $filter.pattern }}
+{{- end }}
 {{- end }}
 {{- end }}
 {{- $firing := dict }}
@@ -47,7 +50,7 @@ of both. A variant is one rule of an alert for one case: `name`, `alert`, `templ
 {{- if $values.for }}{{ $words = append $words (ternary "no waiting time" (print "for " $fill.for_words) (eq $wait "0")) }}{{ end }}
 {{- with $values.severity }}{{ $words = append $words . }}{{ end }}
 {{- range $key, $value := dict "filters" $filters "matchers" $matchers "firing" $firing "same" $same "fill" $fill "numbers" (join " " $numbers)
-      "own" (printf `{alertname="%s",severity="%s"%s}` .name $shipped $matchers)
+      "hasRule" (or (empty $case.thing) $alert.thing.labelled) "own" (printf `{alertname="%s",severity="%s"%s}` .name $shipped $matchers)
       "words" (ternary (join ", " $words | default "default") "off" $case.on) }}
 {{- $_ := set $ $key $value }}
 {{- end }}
@@ -60,13 +63,16 @@ of both. A variant is one rule of an alert for one case: `name`, `alert`, `templ
 {{- $text }}
 {{- end }}
 
-{{/* The condition of a variant, for its hosts, pools or backups only. */}}
+{{/* The series of `expr` whose `label` matches a `pattern`, or the others if it is `negated`. */}}
+{{- define "gjallarhorn.rules.filtered" }}
+{{- printf "label_replace(label_replace(\n%s,\n\"alert_scope\", \"1\", \"%s\", %s)\n%s on (alert_scope) vector(1), \"alert_scope\", \"\", \"\", \"\")"
+      .expr .label .pattern (ternary "and" "unless" .negated) }}
+{{- end }}
+
+{{/* The condition of a variant, for its hosts, pools, backups and things only. */}}
 {{- define "gjallarhorn.rules.observed" }}
 {{- $expr := include "gjallarhorn.rules.fill" (list . (.template.observed | default .plain.expr)) }}
-{{- range .filters }}
-{{- $expr = printf "label_replace(label_replace(\n%s,\n\"alert_scope\", \"1\", \"%s\", %s)\n%s on (alert_scope) vector(1), \"alert_scope\", \"\", \"\", \"\")"
-      $expr .label .pattern (ternary "and" "unless" .negated) }}
-{{- end }}
+{{- range .filters }}{{ $expr = include "gjallarhorn.rules.filtered" (merge (dict "expr" $expr) .) }}{{ end }}
 {{- $expr }}
 {{- end }}
 
@@ -77,10 +83,11 @@ of both. A variant is one rule of an alert for one case: `name`, `alert`, `templ
 {{- $labels := dict "alertname" .name "severity" $shipped "setting" .words }}
 {{- with .case.host }}{{ $_ := set $labels "host" . }}{{ end }}
 {{- with .case.subject }}{{ $_ := set $labels $.alert.subject.kind . }}{{ end }}
+{{- with .case.thing }}{{ $_ := set $labels "thing" . }}{{ end }}
 {{- $rules := list (dict "record" "gjallarhorn:alert:setting" "expr" "vector(1)" "labels" $labels) }}
 {{- $others := ternary list (without (list "critical" "warning" "info") $severity) (empty .case.values.severity) }}
 {{- $value := print "gjallarhorn:alert:value" .own }}
-{{- range $one := append $others $severity }}
+{{- range $one := ternary (append $others $severity) list .hasRule }}
 {{- $rule := deepCopy $.plain }}
 {{- $_ := set $rule.labels "severity" $one }}
 {{- if ne $one $shipped }}{{ $_ = set $rule.labels "default_severity" $shipped }}{{ end }}
@@ -118,12 +125,20 @@ of both. A variant is one rule of an alert for one case: `name`, `alert`, `templ
 {{- $rules = concat $rules $variant.rules }}
 {{- else if $case.on }}
 {{- $conditions = append $conditions (include "gjallarhorn.rules.observed" $variant) }}
-{{- else }}
+{{- else if $variant.hasRule }}
 {{- $switchedOff = append $switchedOff (print "gjallarhorn:alert:open" $variant.own) }}
 {{- end }}
 {{- end }}
 {{- end }}
 {{- with $conditions }}{{ $rules = append $rules (set $rule "expr" (join "\nor\n" .)) }}{{ end }}
+{{- if and $alert.accepted $rule.alert }}
+{{- $rules = append $rules (dict "record" "gjallarhorn:alert:setting" "expr" "vector(1)"
+      "labels" (dict "alertname" $name "severity" $rule.labels.severity "setting" "accepted" "accepted" $alert.accepted.words)) }}
+{{- else if and $alert.accepted $conditions }}
+{{- $_ := set $rule "expr" (include "gjallarhorn.accepted.check" (dict "expr" $rule.expr "accepted" $alert.accepted)) }}
+{{- $rules = append $rules $alert.accepted.record }}
+{{- $switchedOff = append $switchedOff $alert.accepted.open }}
+{{- end }}
 {{- else }}
 {{- if and $switchedOff (eq ($rule.record | default "") "gjallarhorn:alert:state") }}
 {{- $_ := set $rule "expr" (printf "label_replace(0 * (%s) + time(), \"alert_state\", \"off\", \"\", \"\")\nor on (alertname, severity, alert_id)\n%s"

@@ -58,7 +58,13 @@ spec:
     {{- range .rules }}{{ if not (has (.alert | default (.labels).alertname | default "") $monitoring.rules.disabled) }}{{ $rules = append $rules . }}{{ end }}{{ end }}
     {{- range $rules }}{{ include "gjallarhorn.compact" . }}{{ include "gjallarhorn.replaceCommands" (dict "rule" . "commands" $commands "quote" $quote) }}{{ end }}
     {{- if $rules }}
-    - {{- set . "rules" $rules | toYaml | nindent 6 }}
+    {{- $text := set . "rules" $rules | toYaml }}
+    {{- /* The operator puts each object into a ConfigMap, and takes none above 512 KiB. */}}
+    {{- if gt (len $text) 480000 }}
+    {{- include "gjallarhorn.alerts.fail" (printf "the rules of %s would take %d KiB, which the Prometheus operator refuses. %s" .name (div (len $text) 1024)
+          "Each host, pool or thing with a threshold, a waiting time or a severity has a copy of its alert's rules, so set fewer of them.") }}
+    {{- end }}
+    - {{- $text | nindent 6 }}
     {{- end }}
     {{- end }}
 {{- end }}

@@ -2593,6 +2593,8 @@ spec:
             query (printf `smart_disk_info{instance=%q,serial=%q,medium="nvme",device=~"sd.*"}` $labels.instance $labels.serial)}}Check the backup of the disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}). If the count grows,{{else}}Check the backup, then test the disk ({{$its:=printf "instance=%q,serial=%q" $labels.instance $labels.serial}}{{$name:=$labels.name}}{{range query (printf `topk(1,zfs_disk_info{%s}or zfs_disk_info{slot=~".*-usb.*"}and on(instance,device)smart_disk_info{%s}or on()last_over_time(zfs_disk_info{%s}[1h]))` $its $its $its)}}{{with .Labels.bay}}{{$name = print "bay " . ", " (reReplaceAll "^bay .*, " "" $name)}}{{end}}{{end}}{{$name}}) overnight: `sudo smartctl -t long {{with query (printf `smart_disk_info{instance=%q,serial=%q}` $labels.instance $labels.serial)}}{{(first .).Labels.smartctl}}{{else}}DISK{{end}}`. If the test fails or the count grows,{{end}} {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev)}}connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `sudo {{reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" (first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}{{if query (printf `smart_disk_info{serial=%q,device=~"megaraid.*"}` $labels.serial)}}have the RAID controller rebuild it on{{else}}copy what is on it to{{end}} a new disk{{end}}.
           condition: smart_disk_errors_new{kind!="cable"} > 0 or smart_disk_errors{kind="pending"}
             > 0
+          count: '{{range query (printf `sum(smart_disk_errors{instance=%q,serial=%q,kind!="cable"})`
+            $labels.instance $labels.serial)}}{{printf "%.0f" .Value}}{{end}}'
           description: |-
             The disk cannot read some sectors, or has counted new errors within three days{{range
             $place, $count:=query (printf `smart_disk_errors{instance=%q,serial=%q,kind!="cable"}>0` $labels.instance $labels.serial)|sortByLabel "kind"}}{{if $place}},{{else}}. In all:{{end}} {{printf "%.0f" $count.Value}} {{$count.Labels.kind}}{{end}}.{{with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}{{range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
@@ -3856,17 +3858,20 @@ spec:
       - alert: WebsiteDown
         annotations:
           action: 'See how it fails, on the host that watches it: `curl localhost:19134/explain/house`.
-            An error 502 or 503 comes from the ingress: its pod does not run.'
+            Then read the log of its service or pod. An error 502 or 503 often comes from
+            a proxy whose app does not run.'
           condition: house_probe_success{layer="web"} == 0
-          description: It does not answer, or answers with an error.
+          description: It does not answer, or answers with an error or without the text
+            that you expect.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="WebsiteDown",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
-          over: '{{$labels.target}}: website alert cleared'
+          over: '{{$labels.target}}: {{if match "[.:]" $labels.target}}website {{end}}alert
+            cleared'
           runbook_url: /runbooks/WebsiteDown
           summary: |-
             {{$status:=0.0}}{{range
-            query (printf `max(house_website_status{target=%q})>=400` $labels.target)}}{{$status = .Value}}{{end}}{{$labels.target}}: website {{if $status}}answers with the error {{$status}}{{else}}does not work{{end}}. {{if eq $status 401.0 403.0}}Are its files there, or is a login new?{{else}}Check its pod and the ingress{{end}}
+            query (printf `max(house_website_status{target=%q})>=400` $labels.target)}}{{$status = .Value}}{{end}}{{$labels.target}}:{{if match "[.:]" $labels.target}} website{{end}} {{if $status}}answers with the error {{$status}}{{else if query (printf `max(house_website_status{target=%q})<300 unless on()max(house_probe_success{target=%q})==1` $labels.target $labels.target)}}answers without its text{{else}}does not work{{end}}. {{if eq $status 401.0 403.0}}Are its files there, or is a login new?{{else}}Check its service or pod{{end}}
         expr: |
           gjallarhorn:alert:value{alertname="WebsiteDown"}and gjallarhorn:alert:lasted>=600
         labels:

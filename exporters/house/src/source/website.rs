@@ -26,6 +26,9 @@ const TIMEOUT: Duration = Duration::from_secs(10);
 /// only have set a cookie.
 const REDIRECTS: usize = 10;
 
+/// So much of an answer is searched for a text.
+const SEARCHED: usize = 1 << 20;
+
 /// What the requests of one probe have seen, also if the last one failed.
 #[derive(Default)]
 struct Visit {
@@ -86,11 +89,16 @@ impl Visit {
         let first = Url::parse(&first).map_err(io::Error::other)?;
         let mut url = first.clone();
         for _ in 0..=REDIRECTS {
-            let answer = self.get(&url, deadline)?;
+            let body_bytes = if website.contains.is_some() {
+                SEARCHED
+            } else {
+                0
+            };
+            let answer = self.get(&url, body_bytes, deadline)?;
             match answer.status {
                 301 | 302 | 303 | 307 | 308 => {}
-                ..=399 => return Ok(Reached::Service),
-                401 | 403 => return Ok(Reached::Login),
+                ..=399 => return has_text(website, &answer.body),
+                401 | 403 if website.contains.is_none() => return Ok(Reached::Login),
                 status => {
                     let why = format!("it answers with the status {status}");
                     return Err(io::Error::other(why));
@@ -103,7 +111,12 @@ impl Visit {
                 .and_then(|location| url.join(&String::from_utf8_lossy(location.as_bytes())).ok())
                 .ok_or_else(|| io::Error::other("it redirects without a valid address"))?;
             if !is_same_website(&first, &next) {
-                return Ok(Reached::Login);
+                return match website.contains {
+                    Some(_) => Err(io::Error::other(
+                        "it redirects to another host, without the text",
+                    )),
+                    None => Ok(Reached::Login),
+                };
             }
             url = next;
         }
@@ -113,7 +126,7 @@ impl Visit {
 
     /// Sends one request. Each has its own settings for TLS, so that no session is resumed with an
     /// old certificate.
-    fn get(&mut self, url: &Url, deadline: Deadline) -> io::Result<Probed> {
+    fn get(&mut self, url: &Url, body_bytes: usize, deadline: Deadline) -> io::Result<Probed> {
         self.status = None;
         let (left, cookies) = (
             deadline.left()?,
@@ -126,7 +139,7 @@ impl Visit {
             if let Some(cookies) = &cookies {
                 request = request.header("cookie", cookies)?;
             }
-            probe(request, left).await
+            probe(request, left, body_bytes).await
         };
         let answer = runtime::block_on(async { Ok::<_, Failure>(asked.await) })
             .map_err(io::Error::other)?
@@ -149,6 +162,21 @@ impl Visit {
         }
         Ok(answer)
     }
+}
+
+fn has_text(website: &Website, body: &[u8]) -> io::Result<Reached> {
+    let text = website.contains.as_deref().unwrap_or_default();
+    if String::from_utf8_lossy(body).contains(text) {
+        return Ok(Reached::Service);
+    }
+    let part = if body.len() < SEARCHED {
+        ""
+    } else {
+        "the first MiB of "
+    };
+    Err(io::Error::other(format!(
+        "{part}its answer lacks the text of `contains`"
+    )))
 }
 
 /// Whether both have the same host, apart from a `www.` before one of them.
@@ -204,6 +232,49 @@ mod tests {
         assert!(request[..length].starts_with(b"GET /status HTTP/1.1\r\n"));
         stream.write_all(response.as_bytes()).unwrap();
         stream.flush().unwrap();
+    }
+
+    #[test]
+    fn a_text_must_be_in_the_first_mebibyte_and_no_login_stands_in_for_it() {
+        let far = "x".repeat(SEARCHED - 5) + "models";
+        for (status, body, why) in [
+            (200, r#"{"models":[]}"#, None),
+            (200, &far[1..], None),
+            (
+                200,
+                &far,
+                Some("the first MiB of its answer lacks the text of `contains`"),
+            ),
+            (
+                200,
+                "Models",
+                Some("its answer lacks the text of `contains`"),
+            ),
+            (401, "models", Some("it answers with the status 401")),
+        ] {
+            let server = TcpListener::bind("127.0.0.1:0").unwrap();
+            let website = Website {
+                name: Some("ollama".to_owned()),
+                contains: Some("models".to_owned()),
+                ..Website::try_from(format!("http://{}/status", server.local_addr().unwrap()))
+                    .unwrap()
+            };
+            let response = format!("HTTP/1.1 {status} X\r\n\r\n{body}");
+            let probe = thread::scope(|scope| {
+                scope.spawn(|| respond(&mut server.accept().unwrap().0, &response));
+                ask(&website)
+            });
+
+            assert_eq!(probe.target, "ollama");
+            assert_eq!(
+                probe
+                    .outcome
+                    .err()
+                    .map(|error| error.to_string())
+                    .as_deref(),
+                why
+            );
+        }
     }
 
     /// A server whose certificate ends at the beginning of a year, and is self-signed and for

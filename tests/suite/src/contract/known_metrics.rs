@@ -107,6 +107,7 @@ impl KnownMetrics {
         self.0.extend(
             gjallarhorn_rules::RECORDED
                 .iter()
+                .chain(&[gjallarhorn_rules::accepted::ACCEPTED])
                 .map(|name| ((*name).to_owned(), labels.clone())),
         );
         self

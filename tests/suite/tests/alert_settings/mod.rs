@@ -1,6 +1,7 @@
 //! A user's alert settings: the rules that the router and the chart make of them, and what those
 //! do.
 
+mod accepted;
 mod behaviour;
 mod paths;
 mod phone;

@@ -20,17 +20,15 @@ use tempfile::TempDir;
 
 use super::*;
 
-const TOLD: Duration = Duration::from_secs(180);
+pub(super) const TOLD: Duration = Duration::from_secs(180);
 /// One evaluation of the rules that are not urgent, and the way to the phone.
 const SETTLED: Duration = Duration::from_secs(75);
 const HOSTS: [&str; 4] = ["odin", "loki", "pi-2", "pi-3.lan:19134"];
 
-struct Home {
+pub(super) struct Home {
     phone: Peer,
     router: Router,
     url: String,
-    /// Of the pool `tank` of odin, of 1000 bytes.
-    free: Arc<AtomicU32>,
     _programs: (Alertmanager, Running),
     folder: TempDir,
 }
@@ -70,7 +68,8 @@ fn serve(free: Arc<AtomicU32>) -> Result<u16> {
 }
 
 impl Home {
-    fn start() -> Result<Home> {
+    /// The metrics of each host are at this port, below its name.
+    pub(super) fn with(metrics: u16, hosts: &[&str]) -> Result<Home> {
         let (phone, folder, port) = (
             Peer::start(Limits::documented())?,
             temporary()?,
@@ -84,9 +83,9 @@ impl Home {
         };
         let mut router = Router::prepare(&wiring.to_discord(&phone))?;
         router.start()?;
-        let (alertmanager, free) = (Alertmanager::start(&router)?, Arc::new(AtomicU32::new(75)));
-        let address = format!("127.0.0.1:{}", serve(free.clone())?);
-        let targets = HOSTS.map(
+        let alertmanager = Alertmanager::start(&router)?;
+        let address = format!("127.0.0.1:{metrics}");
+        let targets = hosts.iter().map(
             |host| json!({"targets": [address], "labels": {"instance": host, "__metrics_path__": format!("/{host}")}}),
         );
         let config = json!({
@@ -94,7 +93,7 @@ impl Home {
             "rule_files": ["rules/*.yaml"],
             "alerting": {"alertmanagers": [{"static_configs": [{"targets": [format!("127.0.0.1:{}", alertmanager.port)]}]}]},
             "scrape_configs": [
-                {"job_name": "gjallarhorn-exporter", "static_configs": targets},
+                {"job_name": "gjallarhorn-exporter", "static_configs": Vec::from_iter(targets)},
                 {"job_name": "gjallarhorn-router", "static_configs": [{"targets": [format!("127.0.0.1:{}", router.port)]}]},
             ],
         });
@@ -116,7 +115,6 @@ impl Home {
             phone,
             router,
             url,
-            free,
             _programs: (alertmanager, prometheus),
             folder,
         })
@@ -138,7 +136,23 @@ impl Home {
         Ok((running.ended(TIMEOUT)?.code(), running.log()))
     }
 
-    fn apply(&self, alerts: &str) -> Result<String> {
+    /// What a command of the router prints.
+    pub(super) fn says(&self, arguments: &[&str]) -> Result<String> {
+        self.router
+            .program(arguments[0])?
+            .args(&arguments[1..])
+            .run(TIMEOUT)
+    }
+
+    /// Prints a text, and the last line of each message.
+    pub(super) fn prints(&self, text: &str) {
+        println!("{text}");
+        for message in self.phone.messages() {
+            println!("📱 {}", message.content());
+        }
+    }
+
+    pub(super) fn apply(&self, alerts: &str) -> Result<String> {
         let (code, said) = self.alerts(alerts, &["apply", "rules"])?;
         println!("{said}");
         ensure!(
@@ -148,7 +162,7 @@ impl Home {
         Ok(said)
     }
 
-    fn shows(&self, start: &str, words: &str) -> Result<Message> {
+    pub(super) fn shows(&self, start: &str, words: &str) -> Result<Message> {
         let wanted = |message: &Message| {
             message.content().starts_with(start) && message.everything().contains(words)
         };
@@ -161,7 +175,7 @@ impl Home {
     }
 
     /// No message has ever had these words.
-    fn never_shows(&self, words: &[&str]) -> Result<()> {
+    pub(super) fn never_shows(&self, words: &[&str]) -> Result<()> {
         never("a message", SETTLED, || {
             let versions = self
                 .phone
@@ -178,7 +192,9 @@ impl Home {
 #[test]
 #[ignore = "needs Prometheus and Alertmanager"]
 fn settings_reach_the_phone_and_no_change_of_them_looks_like_a_recovery() -> Result<()> {
-    let home = Home::start()?;
+    // Of the pool `tank` of odin, of 1000 bytes.
+    let free = Arc::new(AtomicU32::new(75));
+    let home = Home::with(serve(free.clone())?, &HOSTS)?;
     let pools = |all: &str| format!("ZfsPoolCapacity: {{{all}, pools: {{tank: 95%}}}}");
     let pis = |off: &str| format!("PiThrottled: {{for: 0s, hosts: {{{off}}}}}");
     home.apply(&format!("{}, {}", pools("for: 0s"), pis("pi-3: off")))?;
@@ -187,7 +203,7 @@ fn settings_reach_the_phone_and_no_change_of_them_looks_like_a_recovery() -> Res
             && home.shows("🟠 pi-2", "throttled")?.rang()
     );
     home.never_shows(&["pool tank", "pi-3"])?;
-    home.free.store(45, Ordering::Relaxed);
+    free.store(45, Ordering::Relaxed);
     ensure!(
         home.shows("🟠 odin: pool tank is 95 % full", "Your setting: 95 % full")?
             .rang()
@@ -213,7 +229,7 @@ fn settings_reach_the_phone_and_no_change_of_them_looks_like_a_recovery() -> Res
     );
 
     ensure!(!home.apply(&later)?.contains("warning"));
-    home.shows("⚪ pi-2: removed", "")?;
+    home.shows("⚪ pi-2: alert switched off", "")?;
     home.never_shows(&["✅", "❔"])?;
 
     let critical = format!(

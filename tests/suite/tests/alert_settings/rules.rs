@@ -49,6 +49,32 @@ fn exceptions(alert: &Alert) -> Option<Value> {
     Some(all)
 }
 
+/// Each alert that names a thing with settings of every kind for those.
+fn things(alert: &Alert) -> Option<Value> {
+    let thing = alert.thing.as_ref()?;
+    let odd = ODD.map(|name| format!("/{name}"));
+    let mut own = json!({odd[0].as_str(): "off"});
+    let mut of_odin = json!({odd[1].as_str(): "off"});
+
+    let number = alert.numbers.iter().next();
+    let value = number.map(|(name, number)| json!({name: number.max}));
+    if let Some(value) = value.or(thing.labelled.then(|| json!({"severity": "info"}))) {
+        own[&odd[2]] = value.clone();
+        if thing.wildcards {
+            (own["/<*"], of_odin["/z*"]) = (value, "off".into());
+        }
+    }
+    if thing.count.is_some() {
+        (own["$1"], of_odin["b"]) = (8.into(), json!({"count": 9, "for": "1h"}));
+    }
+
+    let mut all = json!({thing.key.as_str(): own});
+    if alert.host_label.is_some() {
+        all["hosts"] = json!({"Odin.lan": {thing.key.as_str(): of_odin}});
+    }
+    Some(all)
+}
+
 /// The expression of the rule that observes an alert, or that fires it.
 fn expression(groups: &Groups, name: &str, severity: &str, is_alerting: bool) -> String {
     let is_it = |rule: &&Value| match is_alerting {
@@ -225,6 +251,7 @@ fn promtool_accepts_every_setting_and_the_chart_makes_the_same_rules() -> Result
         extremes(|one| one.max)?,
         off,
         for_all(exceptions)?,
+        for_all(things)?,
     ] {
         let file = folder.path().join("rules.yaml");
         write(&assert_same(&helm, &settings)?, &file)?;
@@ -242,7 +269,8 @@ fn promtool_accepts_every_setting_and_the_chart_makes_the_same_rules() -> Result
 fn the_chart_reads_settings_as_the_router_does() -> Result<()> {
     let helm = helm()?;
     let typed = "other_exporters: [hosts, kubernetes, watchers]\nalerts: {PiHot: {hosts: {pi-2: 70 °C}}, PiSupplyLow: 4.70V, VoterLagging: 1000000, NodeSwapOn: Off, \
-                 SmartDiskHot: {hard-disk-celsius: '50', for: 1h30m, severity: Critical}, BackupStaleLock: on, AppDown: {for: 1d}}";
+                 SmartDiskHot: {hard-disk-celsius: '50', for: 1h30m, severity: Critical}, HostUnitFailed: {units: {nvidia: off}}, \
+                 WebsiteDown: {websites: {'https://a.lan/': off}}, HostDiskFilling: {mountpoints: {/scratch/: 99%}}, BackupStaleLock: on, AppDown: {for: 1d}}";
     let times = "2 hrs|45 mins|1 wk|Daily|30m1h|1h1h|1,5 h|.5h|1H30M|5M30S|2000ms|0.01y|2\u{a0}h|1 hour, 2 min and 3 secs";
     let hosts = BTreeMap::from_iter(
         times

@@ -19,3 +19,25 @@ fn each_object_fits_kubectl_apply_and_the_operator() -> Result<()> {
     }
     Ok(())
 }
+
+#[test]
+#[ignore = "needs Helm"]
+fn a_hundred_accepted_things_fit_and_a_hundred_thresholds_are_refused_if_they_do_not() -> Result<()>
+{
+    let settings = |alerts: &[&str], value: Value| {
+        let mounts = BTreeMap::from_iter((0..99).map(|at| (format!("/mnt/{at}"), value.clone())));
+        let alerts = alerts
+            .iter()
+            .map(|name| (name, json!({"mountpoints": mounts})));
+        format!("alerts: {}", json!(BTreeMap::from_iter(alerts)))
+    };
+    let (helm, both) = (helm()?, ["HostDiskFilling", "HostDiskFull"]);
+    for (name, rules) in of_chart(&helm, &settings(&both, "off".into()))? {
+        ensure!(json!(rules).to_string().len() < APPLY * 3 / 4, "{name}");
+    }
+
+    let error = of_chart(&helm, &settings(&both, json!({"percent_free": 2})));
+    let error = format!("{:#}", error.err().context("it is taken")?);
+    ensure!(error.contains("the Prometheus operator refuses"), "{error}");
+    Ok(())
+}

@@ -24,12 +24,12 @@ const WIKI: &str = "wiki.example.org";
 const DOWN: Case = Case {
     trouble: "website down",
     cause: "kills a web server",
-    line: "🟠 cloud.example.org: website does not work. Check its pod and the ingress",
+    line: "🟠 cloud.example.org: website does not work. Check its service or pod",
 };
 const WRONG_NAME: Case = Case {
     trouble: "website down",
     cause: "gives a web server the certificate of another name",
-    line: "🟠 again: cloud.example.org: website does not work. Check its pod and the ingress",
+    line: "🟠 again: cloud.example.org: website does not work. Check its service or pod",
 };
 const EXPIRED: Case = Case {
     trouble: "certificate not renewed",

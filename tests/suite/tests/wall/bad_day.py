@@ -130,7 +130,7 @@ def kiosk(screen: Screen) -> None:
             # What is no page cannot return, and so is not opened.
             screen.of_element("nav a", f"href = '{path}'")
             screen.tap("nav a")
-            screen.until("document.querySelector('.closed')")
+            screen.until("document.querySelector('.unreached')")
         else:
             screen.follow(f"nav a[href='{path}']")
         screen.keep(path.strip("/") or ("status" if path else "alert"))

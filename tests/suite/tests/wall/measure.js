@@ -24,6 +24,11 @@ function overlap(one, other) {
 
 function* faults(frame) {
   const page = frame.contentDocument;
+  // A frame has no router, and says so if a busy machine has let it wait.
+  if (page.body.classList.contains("lost")) {
+    page.body.classList.remove("lost");
+    frame.contentWindow.fit();
+  }
   const all = texts(page);
   const drawn = [...page.querySelectorAll("progress, svg[role]")].filter(isSeen);
   const sheet = page.querySelector("aside");

@@ -25,6 +25,8 @@ nothing was changed, because not every exporter answers.
 - Is it running? On that host: systemctl status gjallarhorn-exporter
 - If the name is not known here, give the address too, as in odin=192.168.1.10
 - A firewall must let this machine reach its port
+- For the metrics of another program, write --scrape NAME=HOST:PORT
+- To watch whether a website answers, list it under `house: websites:` in the exporter.yaml of one host
 - With status 403, this machine's address is missing in `allow-from` of that host's exporter.yaml
 - --skip-check adds a host that is switched off, or whose exporter needs TLS or a password";
 
@@ -120,7 +122,9 @@ impl Typed {
             .map_or((None, text.trim()), |(name, place)| (Some(name), place));
         ensure!(
             !place.starts_with("https://"),
-            "write `{text}` without https://, and add --skip-check. docs/tls.md has the rest"
+            "`setup` takes hosts, and no URL.\n\
+             - To watch a website, list it under `house: websites:` in the exporter.yaml of one host\n\
+             - For an exporter with TLS, write its host without https://, and add --skip-check. docs/tls.md has the rest"
         );
         let place = place
             .trim_start_matches("http://")

@@ -1,13 +1,13 @@
 //! `setup HOST...`: makes this machine the one that monitors these hosts.
 //!
-//! 1. [`hosts`] asks their exporters, [`router`] asks for a target, and [`packages`] offers what is
-//!    missing. [`machine`] follows a new address or machine, and [`rename`] a host's new name.
-//! 2. [`targets`], [`prometheus`], [`alertmanager`], [`listen`], [`boot`], [`pair_secrets`] and
-//!    [`grafana`] plan the files for the servers that [`daemon`] finds. What is there already is
-//!    left alone, so a second run completes a killed one.
-//! 3. [`gjallarhorn_setup`] shows the changes, notes them for [`undo`] and makes them, and
-//!    [`reload`] tells the services.
-//! 4. [`test_alert`] proves the way to the phone, and [`report`] the way from the hosts.
+//! 1. [`hosts`] and [`applications`] ask for their metrics, [`router`] asks for a target, and
+//! [`packages`] offers what is    missing. [`machine`] follows a new address or machine, and
+//! [`rename`] a host's new name. 2. [`targets`], [`prometheus`], [`alertmanager`], [`listen`],
+//! [`boot`], [`pair_secrets`] and    [`grafana`] plan the files for the servers that [`daemon`]
+//! finds. What is there already is    left alone, so a second run completes a killed one. 3.
+//! [`gjallarhorn_setup`] shows the changes, notes them for [`undo`] and makes them, and
+//! [`reload`] tells the services. 4. [`test_alert`] proves the way to the phone, and [`report`] the
+//! way from the hosts.
 //!
 //! [`run`] does the last three in turn.
 //!
@@ -15,6 +15,7 @@
 //! `machine` handles a new machine or address, and `router_down` tells when the router is down.
 
 mod alertmanager;
+mod applications;
 mod boot;
 mod cluster;
 mod daemon;
@@ -129,6 +130,7 @@ pub(super) fn set_up(
     // Until a run has come to its end.
     let is_first = !record.is_loaded && flags.remove.is_empty();
     let mut hosts = named_hosts(flags)?;
+    let applications = applications::check(&flags.scrape, flags.skip_check)?;
     let missing = Missing::find(old, is_first, flags.partner.is_some())?;
     // A mistake in the settings stops it before anything is installed.
     alerts::Source::find(Path::new(alerts::SETTINGS))?;
@@ -163,6 +165,7 @@ pub(super) fn set_up(
         prometheus,
         alertmanager,
         hosts: &hosts,
+        applications: &applications,
         is_first,
         is_restored,
     };

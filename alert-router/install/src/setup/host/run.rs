@@ -12,6 +12,7 @@ use gjallarhorn_service::http::WebConfig;
 use gjallarhorn_service::secret::Secret;
 use gjallarhorn_setup::{apply, plan, show};
 
+use super::applications::Application;
 use super::cluster::Other;
 use super::daemon::{BY_HAND, Daemon};
 use super::hosts::Host;
@@ -53,6 +54,7 @@ pub(super) struct Run<'a> {
     pub(super) prometheus: &'a Daemon,
     pub(super) alertmanager: &'a Daemon,
     pub(super) hosts: &'a [Host],
+    pub(super) applications: &'a [Application],
     pub(super) is_first: bool,
     /// The router's files come from another machine.
     pub(super) is_restored: bool,
@@ -154,6 +156,9 @@ impl Run<'_> {
             self.is_first,
         );
         other.iter().for_each(|other| targets.add_other(other));
+        self.applications
+            .iter()
+            .try_for_each(|one| targets.add_application(one))?;
         self.flags
             .remove
             .iter()
@@ -310,7 +315,14 @@ impl Run<'_> {
             record.store(&record_file(self.config_file))?;
             tested.map_err(|error| anyhow::anyhow!("the test alert failed: {error:#}\n{stays}"))?;
         }
-        report::scraped(self.prometheus, self.hosts)
+        let applications = self.applications.iter().map(|one| Host {
+            name: one.name.clone(),
+            address: one.address.clone(),
+            answers: one.answers,
+            ..Host::default()
+        });
+        let added = Vec::from_iter(self.hosts.iter().cloned().chain(applications));
+        report::scraped(self.prometheus, &added)
             .map_err(|error| anyhow::anyhow!("{error:#}\n{stays}"))?;
         for host in self.hosts {
             if let Some(old) = &host.replaces {

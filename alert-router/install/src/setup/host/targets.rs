@@ -12,6 +12,7 @@ use gjallarhorn_setup::disk;
 use gjallarhorn_setup::yaml::{self, quoted};
 use serde::Deserialize;
 
+use super::applications::{Application, USUAL_PATH, is_application};
 use super::cluster::Other;
 use super::daemon::Daemon;
 use super::hosts::{self, Host};
@@ -30,6 +31,7 @@ pub(super) const ALERTMANAGERS: &str = "gjallarhorn-alertmanagers";
 pub(super) const BMCS: &str = "gjallarhorn-ipmi";
 const NODE: &str = "node";
 const IPMI: &str = "ipmi";
+const PATH_LABEL: &str = "__metrics_path__";
 
 /// An item of a list.
 #[derive(Clone, Debug, Default, PartialEq, Deserialize)]
@@ -191,7 +193,7 @@ impl Targets {
                 &folder,
                 "others.yml",
                 "gjallarhorn-others",
-                "Alertmanager and node_exporters",
+                "Alertmanager, node_exporters and applications",
             )?,
             alertmanagers: List::read(
                 &folder,
@@ -437,7 +439,57 @@ impl Targets {
         }
     }
 
-    /// Removes a host by its name or its address, or a further exporter of it by `HOST:PORT`.
+    /// Adds an application, under the name of its host.
+    ///
+    /// # Errors
+    /// One of our lists has its address for an exporter or a server.
+    pub(super) fn add_application(&mut self, one: &Application) -> Result<()> {
+        let Application {
+            name,
+            address,
+            path,
+            ..
+        } = one;
+        if let Some(job) = self.scraper(address) {
+            print(&format!(
+                "{name}: your job `{job}` scrapes it already, so it is not added. A rebuild would lose that job\n"
+            ));
+            return Ok(());
+        }
+        if let Some(group) = self
+            .lists()
+            .into_iter()
+            .flat_map(|list| &list.groups)
+            .find(|group| group.is_at(address) && !is_application(group.label("job")))
+        {
+            bail!("{address} is scraped already, as `{}`", group.label("job"));
+        }
+
+        let (place, port) = (without_port(address), port_of(address));
+        let is_its_host = |(_, own): &(&str, &str)| {
+            network::is_same(&format!("{}:{port}", without_port(own)), address)
+        };
+        let listed = self
+            .hosts()
+            .find(is_its_host)
+            .map(|(host, _)| host.to_owned());
+        let host = match listed {
+            Some(host) => host,
+            None if network::is_local(address) => hostname(),
+            None if is_ip(place) => place.to_owned(),
+            None => short(place).to_owned(),
+        };
+
+        let labels = &mut self.others.set(name, &host, address).labels;
+        labels.remove(PATH_LABEL);
+        if path != USUAL_PATH {
+            labels.insert(PATH_LABEL.to_owned(), path.clone());
+        }
+        Ok(())
+    }
+
+    /// Removes a host or an application by its name or its address, or a further exporter of a host
+    /// by `HOST:PORT`.
     pub(super) fn remove(&mut self, text: &str) -> Result<()> {
         let text = name_in(text);
         for list in [&mut self.exporters, &mut self.others, &mut self.bmcs] {
@@ -450,6 +502,21 @@ impl Targets {
                 return Ok(());
             }
         }
+        // A machine may be called like the application that it runs.
+        let is_host = self
+            .exporters
+            .groups
+            .iter()
+            .any(|group| group.is_called(text));
+        let is_meant = |group: &mut Group| {
+            let job = group.label("job");
+            is_application(job)
+                && ((job == text && !is_host) || group.targets.iter().any(|one| one == text))
+        };
+        if self.others.groups.extract_if(.., is_meant).count() > 0 {
+            return Ok(());
+        }
+
         let Some(name) = self
             .exporters
             .groups
@@ -496,9 +563,9 @@ impl Targets {
             if daemon.is_plain() && self.scraper(&daemon.address()).is_none() {
                 let group = self.others.set(job, &name, &daemon.address());
                 let path = Some(daemon.path()).filter(|path| !path.is_empty());
-                group.labels.extend(
-                    path.map(|path| ("__metrics_path__".to_owned(), format!("{path}/metrics"))),
-                );
+                group
+                    .labels
+                    .extend(path.map(|path| (PATH_LABEL.to_owned(), format!("{path}/metrics"))));
             }
         }
         let node = with_node
@@ -569,6 +636,37 @@ pub(super) mod tests {
         };
         let lists = targets.lists().into_iter();
         lists.flat_map(|list| &list.groups).map(line).collect()
+    }
+
+    #[test]
+    fn an_application_has_the_name_of_its_host_and_leaves_by_its_own() {
+        let application = |name: &str, address: &str| Application {
+            name: name.to_owned(),
+            address: address.to_owned(),
+            path: USUAL_PATH.to_owned(),
+            answers: true,
+        };
+        let mut targets = empty();
+        targets
+            .add_all(&[host("odin", "192.0.2.1:19134", &[])])
+            .unwrap();
+        for _ in 0..2 {
+            targets
+                .add_application(&application("loki", "192.0.2.1:3100"))
+                .unwrap();
+        }
+        assert_eq!(listed(&targets)[1..], ["loki odin 192.0.2.1:3100"]);
+        assert!(
+            targets
+                .add_application(&application("a", "192.0.2.1:19134"))
+                .is_err()
+        );
+
+        targets.remove("loki").unwrap();
+        assert_eq!(
+            listed(&targets),
+            ["gjallarhorn-exporter odin 192.0.2.1:19134"]
+        );
     }
 
     #[test]

@@ -107,7 +107,8 @@ proptest! {
             let end_ms = episode.ended_ms.unwrap_or(story.now);
             let nights = Vec::from_iter((0..4).map(|day| (at(110 + day * DAY), at(290 + day * DAY))));
             for (words, times) in [("maintenance", &maintenances), ("quiet hours", &nights), ("did not take", &outages)] {
-                // A hold is recorded when it is foreseen, as the night is for a maintenance that ends in it.
+                // A hold is recorded when it is foreseen, as the night is for a maintenance that
+                // ends in it.
                 let slack = if words == "maintenance" { 0 } else { 200 * MINUTE };
                 let was_in_force = times.iter().any(|(from, until)| *from <= end_ms + slack && *until >= episode.started_ms);
                 prop_assert!(was_in_force || !why.contains(words), "{why}: {episode:?}");

@@ -8,6 +8,8 @@ use gjallarhorn_service::config::{Span, with_defaults};
 use schemars::JsonSchema;
 use serde::Deserialize;
 
+mod named;
+
 /// The settings of the house role.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, default, rename_all = "kebab-case")]
@@ -17,7 +19,9 @@ pub struct Config {
     /// Probes of the way to the internet. There are none without this key.
     #[serde(deserialize_with = "with_defaults")]
     pub network: Option<Network>,
-    /// The websites to probe, and other services as `tcp://HOST:PORT`.
+    /// The websites to probe, and other services as `tcp://HOST:PORT`: a list, or by their names.
+    #[serde(deserialize_with = "named::websites")]
+    #[schemars(with = "named::Schema")]
     pub websites: Vec<Website>,
     /// How often UPSes are read, and how often the network and the websites are probed.
     pub interval: Span<10, 3600>,
@@ -145,12 +149,19 @@ pub struct Website {
     pub port: u16,
     /// What follows the host, with the query. That may be a secret, so it is shown nowhere.
     pub path: String,
+    /// What messages call it instead of its address.
+    pub name: Option<String>,
+    /// The text that its answer must have.
+    pub contains: Option<String>,
 }
 
 impl Website {
-    /// The value of the label `target`: the host and the path, without what is usual.
+    /// The value of the label `target`: its name, or the host and the path without what is usual.
     #[must_use]
     pub(crate) fn target(&self) -> String {
+        if let Some(name) = &self.name {
+            return name.clone();
+        }
         if self.scheme == Scheme::Tcp {
             return self.server();
         }
@@ -229,6 +240,8 @@ impl TryFrom<String> for Website {
             host,
             port,
             path,
+            name: None,
+            contains: None,
         })
     }
 }
@@ -321,6 +334,49 @@ mod tests {
         }
         assert!(error("websites: [odin:5432]").contains("write `tcp://odin:5432`"));
         assert!(!target("odin:80/?secret").unwrap_err().contains("secret"));
+    }
+
+    #[test]
+    fn a_website_may_have_a_name_and_a_text() {
+        for text in [
+            "websites: {ollama: {url: 'http://odin:11434', contains: models}, nas: 'tcp://nas:445'}",
+            "websites: [ollama: {url: 'http://odin:11434', contains: models}, nas: 'tcp://nas:445']",
+        ] {
+            let websites = config(text).websites;
+            assert_eq!(format!("{websites:?}"), "[ollama, nas]");
+            assert_eq!(websites[0].contains.as_deref(), Some("models"));
+        }
+        assert_eq!(
+            config("websites: ['http://a', b: 'http://c']")
+                .websites
+                .len(),
+            2
+        );
+        assert_eq!(config("websites:").websites, []);
+
+        for (bad, why) in [
+            ("{a: {url: 'tcp://a:1', contains: x}}", "a port has no text"),
+            (
+                "{a: {url: 'http://a', contains: ''}}",
+                "`contains` of a is empty",
+            ),
+            ("{a: {contains: x}}", "missing field `url`"),
+            ("{a: {url: 'http://a', text: x}}", "contains"),
+            (
+                "[a: 'http://a', a: 'http://b']",
+                "two websites are called a",
+            ),
+            ("{'http://a?secret': {contains: x}}", "only letters"),
+            ("{all: 'http://a'}", "whole house"),
+            ("[url: 'http://a', contains: x]", "below a name"),
+            ("'http://a?secret'", "a list"),
+        ] {
+            let error = error(&format!("websites: {bad}"));
+            assert!(
+                error.contains(why) && !error.contains("secret"),
+                "{bad}: {error}"
+            );
+        }
     }
 
     #[test]

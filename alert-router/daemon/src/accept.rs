@@ -1,0 +1,60 @@
+//! The lines of the alert settings that accept the fault of one alert, and nothing else.
+
+use gjallarhorn_engine::AlertDetails;
+use gjallarhorn_text::host::is_ip;
+
+use crate::catalogue::entry;
+use crate::names::{short, without_port};
+
+/// What to do with the lines. Commands stand in backticks.
+pub const HOW: &str = "If you do not care about this fault, add these lines to /etc/gjallarhorn/alerts.yaml, and run \
+    `sudo gjallarhorn-router alerts apply`. With the chart, they go below `monitoring.rules`. Leave out the keys that are there already.";
+
+/// The lines; `None` for an alert that names no thing.
+///
+/// A disk is only accepted by its count of errors, so that the next one rings.
+#[must_use]
+pub fn lines(alert: &AlertDetails) -> Option<String> {
+    let (labels, annotations) = (&alert.subject.labels, &alert.runbook_values);
+    let name = labels.get("alertname")?;
+    let entry = entry(name)?;
+    let thing = entry.thing.as_ref().filter(|_| alert.is_firing)?;
+
+    let value = match (&thing.count, thing.kind.as_str()) {
+        (Some(_), _) => annotations.get("count")?.parse::<u64>().ok()?.to_string(),
+        (None, "disk") => return None,
+        (None, _) => "off".to_owned(),
+    };
+    let own = match thing.labelled {
+        true => labels.get(&thing.label)?,
+        false => annotations.get("subjects")?,
+    };
+    // The settings refuse these signs, or take them for a wildcard.
+    if own.is_empty() || own.contains(|letter: char| letter.is_control() || "*?|,".contains(letter))
+    {
+        return None;
+    }
+
+    let mut keys = vec!["alerts".to_owned(), name.clone()];
+    let host = entry
+        .host_label
+        .as_ref()
+        .and_then(|label| labels.get(label));
+    if let Some(host) = host.filter(|_| thing.count.is_none()) {
+        let host = without_port(host);
+        keys.extend([
+            "hosts".to_owned(),
+            quoted(if is_ip(host) { host } else { short(host) }),
+        ]);
+    }
+    keys.extend([thing.key.clone(), quoted(own)]);
+
+    let keys = keys.iter().enumerate();
+    let lines = keys.map(|(depth, key)| format!("{}{key}:", "  ".repeat(depth)));
+    Some(format!("{} {value}\n", Vec::from_iter(lines).join("\n")))
+}
+
+/// YAML takes a string of JSON, and without quotes it would read `on` or `0123` as no text.
+fn quoted(text: &str) -> String {
+    serde_json::Value::from(text).to_string()
+}
