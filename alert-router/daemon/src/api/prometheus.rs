@@ -115,7 +115,11 @@ pub fn query_path(query: &str) -> String {
 }
 
 fn path(page: &str, keys: &[(&str, &str)]) -> String {
-    let query = Serializer::new(String::new()).extend_pairs(keys).finish();
+    let mut query = Serializer::new(String::new()).extend_pairs(keys).finish();
+    // A URL may have these signs as they are, and a proxy refuses one that is too long.
+    for (encoded, sign) in [("%28", "("), ("%29", ")")] {
+        query = query.replace(encoded, sign);
+    }
     format!("/api/v1/{page}?{query}")
 }
 

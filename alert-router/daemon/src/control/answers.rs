@@ -511,7 +511,7 @@ mod tests {
             [
                 "d on odin: 61% used, full in 40 days",
                 "c on odin: 20% used, full in a year or later",
-                "a on odin: no data",
+                "a on odin: size not known",
                 "b on odin: 10% used, no steady growth"
             ]
         );

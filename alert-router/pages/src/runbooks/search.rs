@@ -130,7 +130,8 @@ impl Question {
     }
 
     fn best(&self, path: &str, markdown: &str) -> Option<Hit> {
-        let is_common = self.is_common(path.rsplit('/').next()?);
+        let name = path.rsplit('/').next()?;
+        let is_common = name.eq_ignore_ascii_case(&self.text) || self.is_common(name);
         let lower = markdown.to_lowercase();
         if !is_common && !self.words.iter().all(|word| lower.contains(word)) {
             return None;

@@ -360,7 +360,7 @@ mod tests {
                 "{a: {url: 'http://a', contains: ''}}",
                 "`contains` of a is empty",
             ),
-            ("{a: {contains: x}}", "missing field `url`"),
+            ("{a: {contains: x}}", "missing key `url`"),
             ("{a: {url: 'http://a', text: x}}", "contains"),
             (
                 "[a: 'http://a', a: 'http://b']",
