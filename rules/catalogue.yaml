@@ -1350,6 +1350,9 @@ alerts:
       label: alert_subject
       labelled: false
       wildcards: true
+      threshold:
+        used: percent
+        free: percent_free
     numbers:
       gibibytes:
         default: 20.0

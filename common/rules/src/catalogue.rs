@@ -10,7 +10,7 @@ use gjallarhorn_text::duration::{NAMED, UNITS};
 use serde::{Deserialize, Serialize};
 
 use crate::alert::{self, SUBJECT, Values};
-use crate::shown::{Graph, Placeholder};
+use crate::shown::{Graph, Placeholder, Share};
 use crate::source::{self, SEVERITIES};
 
 const HEADER: &str = "\
@@ -134,6 +134,9 @@ pub struct Thing {
     /// The expression for the number of its errors, if a user can accept them by that.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub count: Option<String>,
+    /// What `threshold` means for it, if the alert has no single one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub threshold: Option<Share>,
 }
 
 /// A number that can be set.
@@ -293,7 +296,12 @@ fn describe(set: &str, file: &str, source: &source::Alert) -> Result<Alert> {
 }
 
 fn thing(alert: &source::Alert, thing: source::Thing) -> Result<Thing> {
-    let source::Thing { kind, label, count } = thing;
+    let source::Thing {
+        kind,
+        label,
+        count,
+        threshold,
+    } = thing;
     let mut keys = KEYS_OF_THINGS.iter();
     let key = keys.find(|key| **key == kind || key.strip_suffix('s') == Some(&kind));
     let key = key.with_context(|| format!("`{kind}` is no kind of thing"))?;
@@ -310,6 +318,7 @@ fn thing(alert: &source::Alert, thing: source::Thing) -> Result<Thing> {
         label,
         labelled,
         count,
+        threshold,
     })
 }
 

@@ -47,3 +47,14 @@ pub enum Placeholder {
     #[serde(untagged)]
     Label(String),
 }
+
+/// The threshold of one thing, for an alert that has several numbers. It sets two of them, so that
+/// the others no longer matter.
+#[derive(Clone, Debug, Deserialize, Serialize)]
+#[serde(deny_unknown_fields)]
+pub struct Share {
+    /// The number for the percent that are used.
+    pub used: String,
+    /// The number for the rest.
+    pub free: String,
+}

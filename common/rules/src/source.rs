@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::Deserialize;
 
 use crate::relations::Router;
-use crate::shown::{Graph, Placeholder};
+use crate::shown::{Graph, Placeholder, Share};
 use crate::span::Span;
 
 /// The alerts that the last release had in an optional group, and that are essential now. Every
@@ -224,6 +224,7 @@ pub(crate) struct Thing {
     pub(crate) label: String,
     /// The number of its errors, up to which a user can accept the fault.
     pub(crate) count: Option<String>,
+    pub(crate) threshold: Option<Share>,
 }
 
 #[derive(Clone, Deserialize)]

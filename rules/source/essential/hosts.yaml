@@ -150,7 +150,7 @@ groups:
         # large disk, so 5 % of that is little too. The value is in GiB.
         numbers: {gibibytes: 20, percent: 90, percent_free: 5}
         settings:
-          thing: {kind: mountpoint, label: alert_subject}
+          thing: {kind: mountpoint, label: alert_subject, threshold: {used: percent, free: percent_free}}
           limits: {gibibytes: 0.1 to 100000 GiB left, percent: 10 to 99 % full, percent_free: 0 to 50 % left}
           hint: It fires if `percent` and one of the others are reached
         for: 1h

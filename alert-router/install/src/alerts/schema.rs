@@ -53,14 +53,12 @@ fn files(set: &str) -> Value {
 /// Keys, `on`, `off`, or the threshold alone. Each word of a schema applies only to values of its
 /// own type.
 fn setting(place: Place<'_>, alert: &Alert) -> Value {
+    let threshold = place.share().map(|share| &share.used);
+    let threshold = threshold.or(alert.threshold.as_ref()).map(String::as_str);
     let number = |key: &str| {
-        alert.numbers.get(
-            alert
-                .threshold
-                .as_deref()
-                .filter(|_| key == "threshold")
-                .unwrap_or(key),
-        )
+        alert
+            .numbers
+            .get(threshold.filter(|_| key == "threshold").unwrap_or(key))
     };
     let value = |key: &str| match number(key) {
         Some(number) => json!({

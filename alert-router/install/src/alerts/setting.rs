@@ -5,6 +5,7 @@ use std::fmt;
 
 use gjallarhorn_rules::catalogue::{Alert, KEYS_OF_THINGS, Thing};
 use gjallarhorn_rules::settings::{MAX_CASES, Setting, names_host};
+use gjallarhorn_rules::shown::Share;
 use serde::de::{Error, MapAccess, Visitor};
 
 use super::names::{listed, shown, suggestion};
@@ -48,7 +49,8 @@ impl<'a> Place<'a> {
 
     /// The keys that may stand here.
     pub(super) fn keys(&self) -> Vec<String> {
-        let threshold = self.alert.threshold.iter().map(|_| "threshold".to_owned());
+        let has_threshold = self.alert.threshold.is_some() || self.share().is_some();
+        let threshold = has_threshold.then(|| "threshold".to_owned()).into_iter();
         let hosts = self
             .alert
             .host_label
@@ -79,6 +81,11 @@ impl<'a> Place<'a> {
         self.thing.is_some_and(|thing| thing.count.is_some())
     }
 
+    /// The numbers that its threshold sets, if the alert has no single one.
+    pub(super) fn share(&self) -> Option<&'a Share> {
+        self.thing?.threshold.as_ref()
+    }
+
     /// Whether it can have an alerting rule of its own.
     fn has_rule(&self) -> bool {
         self.thing.is_none_or(|thing| thing.labelled)
@@ -94,6 +101,7 @@ impl<'a> Place<'a> {
         let keys = || keys.iter().map(String::as_str);
         match (key.as_str(), &self.alert.threshold) {
             ("threshold", Some(number)) => Ok(number.clone()),
+            ("threshold", None) if self.share().is_some() => Ok(key),
             ("threshold", None) if self.takes_count() => Ok("count".to_owned()),
             ("threshold", None) => Err(self.no_threshold()),
             _ if keys().any(|known| known == key) => Ok(key),
@@ -155,6 +163,13 @@ impl<'a> Place<'a> {
 
     /// Reads the value of a key that has no names below it.
     fn set(&self, setting: &mut Setting, key: &str, text: &str) -> Result<(), String> {
+        if let Some(Share { used, free }) = self.share().filter(|_| key == "threshold") {
+            self.set(setting, used, text)?;
+            let numbers = &mut setting.values.numbers;
+            numbers.insert(free.clone(), 100.0 - numbers[used]);
+            return Ok(());
+        }
+
         let (values, name) = (&mut setting.values, self.name);
         match (key, self.alert.numbers.get(key)) {
             _ if text.is_empty() => return Err(format!("`{key}` of {name} has no value.")),

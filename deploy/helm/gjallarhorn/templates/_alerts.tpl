@@ -121,7 +121,8 @@ returns its result as text, or puts it into the dictionary `into`. A value of nu
 {{- $_ := merge .into (dict "hosts" dict "subjects" dict "things" dict) }}{{ $_ = set .into "values" $values }}
 {{- $takesCount := and (eq .level "thing") (hasKey ($alert.thing | default dict) "count") }}
 {{- $isUnlabelled := and (eq .level "thing") (not ($alert.thing).labelled) }}
-{{- $keys := concat (ternary list (list "threshold") (empty $alert.threshold)) (keys ($alert.numbers | default dict) | sortAlpha)
+{{- $share := ternary ($alert.thing).threshold nil (eq .level "thing") }}
+{{- $keys := concat (ternary list (list "threshold") (empty (or $alert.threshold $share))) (keys ($alert.numbers | default dict) | sortAlpha)
       (ternary (list "count") list $takesCount) (ternary list (list "for" "severity") $isUnlabelled) (list "enabled") }}
 {{- if and $alert.host_label (eq .level "alert") }}{{ $keys = append $keys "hosts" }}{{ end }}
 {{- if and $alert.subject (has .level (list "alert" "host")) }}{{ $keys = append $keys (print $alert.subject.kind "s") }}{{ end }}
@@ -142,7 +143,7 @@ returns its result as text, or puts it into the dictionary `into`. A value of nu
 {{- $key := lower $written | replace "-" "_" }}
 {{- $isScope := has $key (concat (list "hosts" "pools" "backups") $alert.typed.things) }}
 {{- if and (eq $key "threshold") $takesCount }}{{ $key = "count" }}
-{{- else if eq $key "threshold" }}{{ $key = include "gjallarhorn.alerts.threshold" $ }}{{ end }}
+{{- else if and (eq $key "threshold") (not $share) }}{{ $key = include "gjallarhorn.alerts.threshold" $ }}{{ end }}
 {{- if has $key $seen }}
 {{- include "gjallarhorn.alerts.fail" (printf "`%s` of %s is given twice. Put its settings in one place." $key $name) }}
 {{- else if and (not (has $key $keys)) $isScope (eq $.level "alert") }}
@@ -153,6 +154,9 @@ returns its result as text, or puts it into the dictionary `into`. A value of nu
 {{- else if not (has $key $keys) }}
 {{- include "gjallarhorn.alerts.fail" (printf "unknown key `%s` for %s. Known here: %s.%s" $written $name (join ", " $keys)
       (include "gjallarhorn.alerts.suggestion" (dict "name" $written "known" $keys))) }}
+{{- else if eq $key "threshold" }}
+{{- include "gjallarhorn.alerts.value" (dict "name" $name "alert" $alert "key" $share.used "text" (include "gjallarhorn.alerts.text" $value) "into" $values) }}
+{{- $_ := set $values $share.free (sub 100 (get $values $share.used) | toString) }}
 {{- else if has $key $alert.typed.things }}
 {{- include "gjallarhorn.things.read" (dict "name" $name "alert" $alert "given" $value "into" $.into.things) }}
 {{- else if $isScope }}

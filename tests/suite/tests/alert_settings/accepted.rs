@@ -12,7 +12,7 @@ use super::phone::{Home, TOLD};
 use super::*;
 
 const SETTINGS: &str = "HostUnitFailed: {hosts: {odin: {units: {'nvidia-*': off}}}}, \
-    HostDiskFilling: {mountpoints: {/scratch: off, '/mnt/*': 99, /mnt/strict: 80}}, \
+    HostDiskFilling: {mountpoints: {/scratch: off, '/mnt/*': 99, /mnt/strict: 70}}, \
     SmartErrorsGrowing: {disks: {OLD8: 8}}, WebsiteDown: {websites: {old.lan: off}}";
 /// The alerts that fire, by the names of their things.
 const FIRING: &str = r#"group by (thing) (label_join(
@@ -168,7 +168,7 @@ fn slowly_the_printed_lines_end_four_alerts_and_the_house_is_green_after_the_oth
 -> Result<()> {
     let served = Arc::new(Mutex::new(samples(false, 8)));
     let home = Home::with(serve(served.clone())?, &["odin"])?;
-    let quick = json!({"HostUnitFailed": {"for": 0}, "HostDiskFilling": {"for": 0}, "WebsiteDown": {"for": 0}});
+    let quick = json!({"HostUnitFailed": {"for": 0}, "HostDiskFilling": {"for": "1m"}, "WebsiteDown": {"for": 0}});
     let apply = |alerts: &Value| {
         home.apply(
             alerts
@@ -197,7 +197,7 @@ fn slowly_the_printed_lines_end_four_alerts_and_the_house_is_green_after_the_oth
             .find(|lines| lines.contains(thing))
             .context(said.clone())?;
         settings[alert] = yaml_serde::from_str::<Value>(lines)?["alerts"][alert].take();
-        settings[alert]["for"] = 0.into();
+        settings[alert]["for"] = "1m".into();
     }
     ensure!(
         settings["SmartErrorsGrowing"]["disks"] == json!({"OLD8": 8}),

@@ -106,7 +106,10 @@ fn the_critical_rule_still_takes_over_from_its_warning_if_both_have_one_severity
         |name: &str| format!("{name}{{job=\"j\",instance=\"odin\",target=\"nas\",item=\"home\"}}");
     let input = [
         (series("backup_lost_total"), "0 1x30"),
-        (series("backup_last_success_timestamp_seconds"), "1x9 0x20"),
+        (
+            series("backup_last_success_timestamp_seconds"),
+            "100 1x8 0x20",
+        ),
     ];
     let query = "group by (severity, default_severity) (ALERTS{alertname=\"BackupLost\"})";
     let wanted: [(_, _, &[&str]); 3] = [

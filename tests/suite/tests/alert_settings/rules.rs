@@ -1,5 +1,7 @@
 //! Every setting of every alert changes its rules, in the same way in the router and in the chart.
 
+use std::cell::Cell;
+
 use anyhow::ensure;
 use gjallarhorn_daemon::catalogue::catalogue;
 use gjallarhorn_rules::catalogue::{Alert, Number};
@@ -245,14 +247,27 @@ fn promtool_accepts_every_setting_and_the_chart_makes_the_same_rules() -> Result
         })
     };
     let off = for_all(|alert| alert.needed.is_none().then_some(Value::Bool(false)))?;
+
+    // All exceptions together are more than the chart takes.
+    let (parts, position) = (10, Cell::new(0));
+    let exceptions = (0..parts).map(|part| {
+        position.set(0);
+        for_all(|alert| {
+            exceptions(alert).filter(|_| position.replace(position.get() + 1) % parts == part)
+        })
+    });
+    let exceptions = exceptions.collect::<Result<Vec<_>>>()?;
+
     let (helm, folder) = (helm()?, temporary()?);
     for settings in [
         extremes(|one| one.min)?,
         extremes(|one| one.max)?,
         off,
-        for_all(exceptions)?,
         for_all(things)?,
-    ] {
+    ]
+    .into_iter()
+    .chain(exceptions)
+    {
         let file = folder.path().join("rules.yaml");
         write(&assert_same(&helm, &settings)?, &file)?;
         let said = peer("promtool")
