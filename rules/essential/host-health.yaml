@@ -689,11 +689,11 @@ groups:
       description: At its limit the device slows down or switches itself off.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostTooHot",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: |-
-        {{range printf `gjallarhorn:current{alertname="HostTooHot",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="HostTooHot",alert_id=%q} or on() gjallarhorn:labels{alertname="HostTooHot",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{ stripPort $labels.instance }}: {{ reReplaceAll "^(platform|nvme|thermal_thermal)_" "" $labels.chip | reReplaceAll "^pci0000:00_0000:00:1._3$" "CPU" }} temperature alert cleared
       runbook_url: /runbooks/HostTooHot
       summary: |-
-        {{range printf `gjallarhorn:current{alertname="HostTooHot",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="HostTooHot",alert_id=%q} or on() gjallarhorn:labels{alertname="HostTooHot",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{ stripPort $labels.instance }}: {{ reReplaceAll "^(platform|nvme|thermal_thermal)_" "" $labels.chip | reReplaceAll "^pci0000:00_0000:00:1._3$" "CPU" }} at {{ printf "%.0f" $value }} °C, close to its limit. Check fans and dust
 
   # HostClockNotSynced, from rules/source/essential/host-health.yaml
@@ -762,10 +762,10 @@ groups:
       description: One damaged wire in the cable is enough for 100 instead of 1000 Mbit/s. Backups and volumes on the network get ten times slower.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostLinkSlow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: |-
-        {{range printf `gjallarhorn:current{alertname="HostLinkSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="HostLinkSlow",alert_id=%q} or on() gjallarhorn:labels{alertname="HostLinkSlow",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{ stripPort $labels.instance }}: {{ $labels.device }}, slow network alert cleared
       runbook_url: /runbooks/HostLinkSlow
       summary: |-
-        {{range printf `gjallarhorn:current{alertname="HostLinkSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="HostLinkSlow",alert_id=%q} or on() gjallarhorn:labels{alertname="HostLinkSlow",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{ stripPort $labels.instance }}: {{ $labels.device }} runs at {{ $value }}
         {{- with query (printf `max(max_over_time(node_network_speed_bytes{instance=%q,device=%q}[7d]) or max_over_time(host_network_speed_bytes{instance=%q,device=%q}[7d])) / 125000` $labels.instance $labels.device $labels.instance $labels.device) }} instead of {{ (first .).Value }}{{ end }} Mbit/s. Replace the cable

@@ -426,7 +426,7 @@ groups:
       severity: critical
     annotations:
       action: |-
-        {{range printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q} or on() gjallarhorn:labels{alertname="HostDiskFull",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         Find what is large: `sudo du -xh -t 10M {{ or $labels.alert_subject "/" | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }} | sort -h | tail -20`.
         {{- if match "^(/|/var|/var/log)?$" $labels.alert_subject }} The runbook says what is safe to delete.{{ end }}
       condition: (node_filesystem_avail_bytes or host_filesystem_avail_bytes) < 2 * 2^30 and 100 * gjallarhorn:term:free_part < 10
@@ -435,10 +435,10 @@ groups:
       over: '{{ stripPort $labels.instance }}: full disk alert cleared'
       runbook_url: /runbooks/HostDiskFull
       subjects: |-
-        {{range printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q} or on() gjallarhorn:labels{alertname="HostDiskFull",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{ $labels.alert_subject }}
       summary: |-
-        {{range printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q} or on() gjallarhorn:labels{alertname="HostDiskFull",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{ stripPort $labels.instance }}: {{ reReplaceAll "^/?$" "the system disk" $labels.alert_subject }} is {{ $d := printf "instance=%q,device=%q" $labels.instance $labels.device -}}
         {{ with query (printf `100 - 100 * min(host_filesystem_avail_bytes{%s} / host_filesystem_size_bytes or node_filesystem_avail_bytes{%s} / node_filesystem_size_bytes)` $d $d) -}}
         {{ printf "%.0f" (first .).Value }} %{{ else }}almost{{ end }} full, only {{ printf "%.1f" $value }} GiB left. Delete files before programs fail
@@ -452,21 +452,21 @@ groups:
       severity: warning
     annotations:
       action: |-
-        {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q} or on() gjallarhorn:labels{alertname="HostDiskFilling",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         Find what is large: `sudo du -xh -t 10M {{ or $labels.alert_subject "/" | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }} | sort -h | tail -20`.
         {{- if match "^/boot" $labels.alert_subject }} Delete no kernel by hand: the runbook has the steps.{{ end }}
       condition: 100 * host_filesystem_avail_bytes / host_filesystem_size_bytes < 100 - 90 and (host_filesystem_avail_bytes < 20 * 2^30 or 100 * host_filesystem_avail_bytes / host_filesystem_size_bytes < 5)
       description: Programs fail when they write to a full disk.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostDiskFilling",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: |-
-        {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q} or on() gjallarhorn:labels{alertname="HostDiskFilling",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{ stripPort $labels.instance }}: {{ or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk" }}, disk space alert cleared
       runbook_url: /runbooks/HostDiskFilling
       subjects: |-
-        {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q} or on() gjallarhorn:labels{alertname="HostDiskFilling",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{ $labels.alert_subject }}
       summary: |-
-        {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q} or on() gjallarhorn:labels{alertname="HostDiskFilling",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{ stripPort $labels.instance }}: {{ or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk" }} is {{ if lt $value 0.005 }}full, nothing can be saved there
         {{- else }}{{ $d := printf "instance=%q,device=%q" $labels.instance $labels.device -}}
         {{ with query (printf `100 - 100 * min(host_filesystem_avail_bytes{%s} / host_filesystem_size_bytes or node_filesystem_avail_bytes{%s} / node_filesystem_size_bytes)` $d $d) -}}
@@ -481,20 +481,20 @@ groups:
       severity: warning
     annotations:
       action: |-
-        {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q} or on() gjallarhorn:labels{alertname="HostInodesLow",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         Find folders with many small files: `sudo du -x --inodes -t 1000 {{ or $labels.alert_subject "/" | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }} | sort -n | tail -20`.
       condition: 100 * host_filesystem_files_free / host_filesystem_files < 5
       description: Nothing can create a file when the inodes are used up, although `df -h` still shows free space.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostInodesLow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: |-
-        {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q} or on() gjallarhorn:labels{alertname="HostInodesLow",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{ stripPort $labels.instance }}: {{ or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk" }}, too many files alert cleared
       runbook_url: /runbooks/HostInodesLow
       subjects: |-
-        {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q} or on() gjallarhorn:labels{alertname="HostInodesLow",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{ $labels.alert_subject }}
       summary: |-
-        {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q} or on() gjallarhorn:labels{alertname="HostInodesLow",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{ stripPort $labels.instance }}: {{ or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk" }} has too many files ({{ printf "%.0f" $value }}% of inodes left), soon no new ones. Delete old ones
 
   # HostDiskMissing, from rules/source/essential/hosts.yaml
@@ -538,7 +538,7 @@ groups:
       severity: warning
     annotations:
       action: |-
-        {{range printf `gjallarhorn:current{alertname="DiskFailing",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="DiskFailing",alert_id=%q} or on() gjallarhorn:labels{alertname="DiskFailing",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         Make sure that there is a good backup of what is on it, then replace it.
         {{- with query (printf `smartctl_device{instance=%q,device=%q}` $labels.instance $labels.device) }}
         {{- with (first .).Labels }} It is a {{ .model_name }} with the serial number {{ .serial_number }}.{{ end }}{{ end }}
@@ -546,9 +546,9 @@ groups:
       description: Disks that report this often stop within days or weeks. In a ZFS pool, the other disks still have the data.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DiskFailing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: |-
-        {{range printf `gjallarhorn:current{alertname="DiskFailing",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="DiskFailing",alert_id=%q} or on() gjallarhorn:labels{alertname="DiskFailing",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{ stripPort $labels.instance }}: disk {{ $labels.device }}, failing disk alert cleared
       runbook_url: /runbooks/DiskFailing
       summary: |-
-        {{range printf `gjallarhorn:current{alertname="DiskFailing",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="DiskFailing",alert_id=%q} or on() gjallarhorn:labels{alertname="DiskFailing",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{ stripPort $labels.instance }}: disk {{ $labels.device }} reports that it is failing. Check its backup, then replace it

@@ -791,14 +791,14 @@ groups:
       description: The file system found damaged data within the last day. Many systems then stop all writing, although the disk still looks writable.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DiskErrors",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: |-
-        {{range printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q} or on() gjallarhorn:labels{alertname="DiskErrors",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{ stripPort $labels.instance }}: {{ or $labels.alert_subject (print "disk " $labels.device) | reReplaceAll "^/$" "the system disk" }}, errors alert cleared
       runbook_url: /runbooks/DiskErrors
       subjects: |-
-        {{range printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q} or on() gjallarhorn:labels{alertname="DiskErrors",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{ $labels.alert_subject }}
       summary: |-
-        {{range printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q} or on() gjallarhorn:labels{alertname="DiskErrors",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{ stripPort $labels.instance }}: {{ or $labels.alert_subject (print "disk " $labels.device) | reReplaceAll "^/$" "the system disk" }} has errors, it may be read-only now. Save its data, replace the disk
 
   # EccNotReported, from rules/source/essential/house.yaml
@@ -898,7 +898,7 @@ groups:
       summary: |-
         {{ $status := 0.0 }}{{ range query (printf `max(house_website_status{target=%q}) >= 400` $labels.target) }}{{ $status = .Value }}{{ end -}}
         {{ $labels.target }}:{{ if match "[.:]" $labels.target }} website{{ end }} {{ if $status }}answers with the error {{ $status }}
-        {{- else if query (printf `max(house_website_status{target=%q}) < 300 unless on () max(house_probe_success{target=%q}) == 1` $labels.target $labels.target) }}answers without its text
+        {{- else if query (printf `max(house_website_status{target=%q}) < 300 unless on () max(house_probe_success{target=%q}) == 1` $labels.target $labels.target) }}answers without the expected text
         {{- else }}does not work{{ end }}. {{ if eq $status 401.0 403.0 }}Are its files there, or is a login new?{{ else }}Check its service or pod{{ end }}
 
   # PortDown, from rules/source/essential/house.yaml

@@ -228,7 +228,7 @@ groups:
       severity: warning
     annotations:
       action: |-
-        {{range printf `gjallarhorn:current{alertname="ZfsDiskLagging",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="ZfsDiskLagging",alert_id=%q} or on() gjallarhorn:labels{alertname="ZfsDiskLagging",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         Check the cable of the disk ({{ $labels.name }}), and look for resets: `sudo dmesg -T | tail -50`. If it stays slow, replace it
         {{- range query (printf `topk(1, zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q})` $labels.job $labels.instance $labels.pool $labels.vdev) -}}
         : {{ with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev) -}}
@@ -237,10 +237,10 @@ groups:
       description: This disk keeps taking at least 3 times as long as the other disks of its vdev. It slows down the whole pool, and may be about to fail.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDiskLagging",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       guid: |-
-        {{range printf `gjallarhorn:current{alertname="ZfsDiskLagging",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="ZfsDiskLagging",alert_id=%q} or on() gjallarhorn:labels{alertname="ZfsDiskLagging",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{ range query (printf `topk(1, zfs_disk_info{instance=%q,pool=%q,vdev=%q})` $labels.instance $labels.pool $labels.vdev) }}{{ .Labels.guid }}{{ end }}
       new_device: |-
-        {{range printf `gjallarhorn:current{alertname="ZfsDiskLagging",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="ZfsDiskLagging",alert_id=%q} or on() gjallarhorn:labels{alertname="ZfsDiskLagging",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{ range query (printf `topk(1, zfs_disk_info{instance=%q,pool=%q,vdev=%q})` $labels.instance $labels.pool $labels.vdev) }}{{ reReplaceAll "^.* " "" .Labels.replace }}{{ end }}
       over: '{{ stripPort $labels.instance }}: disk ({{ $labels.name }}) in pool {{ $labels.pool }}, latency alert cleared'
       runbook_url: /runbooks/ZfsDiskLagging

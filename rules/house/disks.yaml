@@ -228,15 +228,15 @@ groups:
       severity: warning
     annotations:
       action: |-
-        {{range printf `gjallarhorn:current{alertname="DiskBadSectors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="DiskBadSectors",alert_id=%q} or on() gjallarhorn:labels{alertname="DiskBadSectors",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         Check the backup of what is on it. Test the disk overnight: `sudo smartctl -t long {{ print "/dev/" $labels.device | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }}`.
       condition: delta(smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"}[1d]) > 0
       description: The disk cannot read these sectors. What was in them is lost, unless a pool or a backup has it.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DiskBadSectors",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: |-
-        {{range printf `gjallarhorn:current{alertname="DiskBadSectors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="DiskBadSectors",alert_id=%q} or on() gjallarhorn:labels{alertname="DiskBadSectors",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{ stripPort $labels.instance }}: disk {{ $labels.device }}, new bad sectors alert cleared
       runbook_url: /runbooks/DiskBadSectors
       summary: |-
-        {{range printf `gjallarhorn:current{alertname="DiskBadSectors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="DiskBadSectors",alert_id=%q} or on() gjallarhorn:labels{alertname="DiskBadSectors",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{ stripPort $labels.instance }}: disk {{ $labels.device }} has {{ $value }} unreadable {{ if eq $value 1.0 }}sector{{ else }}sectors{{ end }}, more than yesterday. Plan a new disk

@@ -497,7 +497,7 @@ groups:
       severity: warning
     annotations:
       action: |-
-        {{range printf `gjallarhorn:current{alertname="AppOutOfMemory",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+        {{range printf `gjallarhorn:current{alertname="AppOutOfMemory",alert_id=%q} or on() gjallarhorn:labels{alertname="AppOutOfMemory",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         Compare its use with its limit: `kubectl -n {{ $labels.namespace }} top pod {{ $labels.pod }}`. Then raise `resources.limits.memory`.
       condition: increase(kube_pod_container_status_restarts_total[15m]) > 0 and ignoring (reason) kube_pod_container_status_last_terminated_reason{reason="OOMKilled"} == 1
       description: Kubernetes has started it again. If it always needs that much, this repeats.

@@ -1,4 +1,7 @@
-//! The lines of the alert settings that accept the fault of one alert, and nothing else.
+//! The lines of the alert settings that accept the faults of some alerts, and nothing else.
+
+use std::collections::BTreeMap;
+use std::fmt::Write as _;
 
 use gjallarhorn_engine::AlertDetails;
 use gjallarhorn_text::host::is_ip;
@@ -7,14 +10,31 @@ use crate::catalogue::entry;
 use crate::names::{short, without_port};
 
 /// What to do with the lines. Commands stand in backticks.
-pub const HOW: &str = "If you do not care about this fault, add these lines to /etc/gjallarhorn/alerts.yaml, and run \
+pub const HOW: &str = "If you do not care about such a fault, add its lines to /etc/gjallarhorn/alerts.yaml, and run \
     `sudo gjallarhorn-router alerts apply`. With the chart, they go below `monitoring.rules`. Leave out the keys that are there already.";
 
-/// The lines; `None` for an alert that names no thing.
-///
-/// A disk is only accepted by its count of errors, so that the next one rings.
+/// The lines for some alerts, as one block; `None` if none of them names a thing.
 #[must_use]
-pub fn lines(alert: &AlertDetails) -> Option<String> {
+pub fn lines<'a>(alerts: impl IntoIterator<Item = &'a AlertDetails>) -> Option<String> {
+    let settings = BTreeMap::from_iter(alerts.into_iter().filter_map(setting));
+
+    let (mut text, mut before) = (String::new(), Vec::new());
+    for (keys, value) in settings {
+        let shared = keys
+            .iter()
+            .zip(&before)
+            .take_while(|(one, other)| one == other);
+        let new = keys.iter().enumerate().skip(shared.count());
+        let lines = new.map(|(depth, key)| format!("{}{key}:", "  ".repeat(depth)));
+        let _ = writeln!(text, "{} {value}", Vec::from_iter(lines).join("\n"));
+        before = keys;
+    }
+    (!text.is_empty()).then_some(text)
+}
+
+/// The keys and their value. A disk is only accepted by its count of errors, so that the next one
+/// rings.
+fn setting(alert: &AlertDetails) -> Option<(Vec<String>, String)> {
     let (labels, annotations) = (&alert.subject.labels, &alert.runbook_values);
     let name = labels.get("alertname")?;
     let entry = entry(name)?;
@@ -48,10 +68,7 @@ pub fn lines(alert: &AlertDetails) -> Option<String> {
         ]);
     }
     keys.extend([thing.key.clone(), quoted(own)]);
-
-    let keys = keys.iter().enumerate();
-    let lines = keys.map(|(depth, key)| format!("{}{key}:", "  ".repeat(depth)));
-    Some(format!("{} {value}\n", Vec::from_iter(lines).join("\n")))
+    Some((keys, value))
 }
 
 /// YAML takes a string of JSON, and without quotes it would read `on` or `0123` as no text.

@@ -6,7 +6,7 @@ use anyhow::{Context, Result, ensure};
 
 use crate::layout::{self, bracketed, indented};
 use crate::memory::{
-    CHECK, CURRENT, EVIDENCE, HELD, LAST, LASTED, MOVED_FROM, OPEN, VALUE, with_state,
+    CHECK, CURRENT, EVIDENCE, HELD, LABELS, LAST, LASTED, MOVED_FROM, OPEN, VALUE, with_state,
 };
 use crate::rule::Rule;
 use crate::source::{Alert, Group};
@@ -93,7 +93,7 @@ fn names(group: &Group, alert: &Alert, values: &Values) -> Names {
         ("lasted".to_owned(), own(HELD, group, alert)),
         (
             "current_labels".to_owned(),
-            for_each(&of_alert(CURRENT, group, alert), "{{$labels = .Labels}}")
+            for_each(&current_labels(group, alert), "{{$labels = .Labels}}")
                 .replace("end}}", "end -}}"),
         ),
     ];
@@ -260,6 +260,13 @@ pub(crate) fn matched(data: &str, identity: &[String]) -> String {
 /// The selector for a series of the alert whose text is made. printf adds its id.
 fn of_alert(series: &str, group: &Group, alert: &Alert) -> String {
     format!("{series}{{{},alert_id=%q}}", matchers(group, alert))
+}
+
+/// The query for the labels that the fault had last. An alert without a waiting time fires before
+/// it is among the current ones.
+fn current_labels(group: &Group, alert: &Alert) -> String {
+    let [current, new] = [CURRENT, LABELS].map(|series| of_alert(series, group, alert));
+    format!("{current} or on() {}", new.replace("%q", "%[1]q"))
 }
 
 /// A template that runs `body` for each result of a query with such a selector.

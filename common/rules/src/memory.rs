@@ -12,6 +12,7 @@ use crate::template::Names;
 
 pub(crate) const CHECK: &str = "gjallarhorn:check";
 pub(crate) const OPEN: &str = "gjallarhorn:alert:open";
+pub(crate) const LABELS: &str = "gjallarhorn:labels";
 pub(crate) const CURRENT: &str = "gjallarhorn:current";
 pub(crate) const HELD: &str = "gjallarhorn:held";
 pub(crate) const LAST: &str = "gjallarhorn:last";
@@ -35,7 +36,7 @@ pub const RECORDED: &[&str] = &[
     LAST,
     CHECK,
     "gjallarhorn:fault",
-    "gjallarhorn:labels",
+    LABELS,
     EVIDENCE,
 ];
 

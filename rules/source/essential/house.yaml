@@ -405,7 +405,7 @@ groups:
             {{ $status := 0.0 }}{{ range query (printf `max(house_website_status{target=%q}) >= 400` $labels.target) }}{{ $status = .Value }}{{ end -}}
             {{ $labels.target }}:{{ if match "[.:]" $labels.target }} website{{ end }}
             {{ if $status }}answers with the error {{ $status }}
-            {{- else if query (printf `max(house_website_status{target=%q}) < 300 unless on () max(house_probe_success{target=%q}) == 1` $labels.target $labels.target) }}answers without its text
+            {{- else if query (printf `max(house_website_status{target=%q}) < 300 unless on () max(house_probe_success{target=%q}) == 1` $labels.target $labels.target) }}answers without the expected text
             {{- else }}does not work{{ end }}.
             {{ if eq $status 401.0 403.0 }}Are its files there, or is a login new?{{ else }}Check its service or pod{{ end }}
           over: >-

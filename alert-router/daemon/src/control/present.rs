@@ -57,9 +57,9 @@ pub struct Live {
     pub(crate) hold: Option<Hold>,
     /// Which of its alerts began or ended when, and what people did. The oldest first.
     pub(crate) timeline: Vec<(i64, String)>,
-    /// For its first alerts, the lines of the settings that accept their fault.
+    /// The lines of the settings that accept the faults of its alerts.
     #[serde(default)]
-    pub(crate) accept: Vec<String>,
+    pub(crate) accept: Option<String>,
 }
 
 impl Live {
@@ -75,12 +75,7 @@ impl Live {
             is_open: firing.is_some(),
             hold: firing.and_then(|group| group.hold.as_ref()).map(Hold::of),
             timeline: own.map(|(at, text)| (at.0, text.clone())).collect(),
-            accept: details
-                .alerts
-                .iter()
-                .filter_map(accept::lines)
-                .take(MAX_TOLD)
-                .collect(),
+            accept: accept::lines(&details.alerts),
         }
     }
 }

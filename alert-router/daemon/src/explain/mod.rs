@@ -292,11 +292,8 @@ fn told(story: Story<'_>) -> String {
         let _ = writeln!(text, "  {}", harmless(&conclusion));
     }
 
-    if let Some(live) = story.live.filter(|live| !live.accept.is_empty()) {
-        let _ = writeln!(text, "\n{}", accept::HOW);
-        for lines in &live.accept {
-            let _ = write!(text, "\n{}", harmless_lines(lines));
-        }
+    if let Some(lines) = story.live.and_then(|live| live.accept.as_ref()) {
+        let _ = write!(text, "\n{}\n\n{}", accept::HOW, harmless_lines(lines));
     }
     text
 }

@@ -62,11 +62,14 @@ pub(super) async fn unknown(api: &Api, settings: &Settings) -> Result<Vec<Remark
         let state = if thing.kind == "unit" { "failed " } else { "" };
         for name in names {
             if !seen.clone().any(|one| names_thing(name, one)) {
+                // Messages have only the end of a serial number.
+                let longer = seen.clone().find(|one| one.ends_with(name.as_str()));
+                let hint = longer.map(|one| format!(" Did you mean `{}`?", shown(one)));
                 remarks.push(Verdict::Doubtful.because(format!(
                     "Prometheus knows no {state}{} `{}`, so that setting of {alert} has no effect now.{}",
                     thing.kind,
                     shown(name),
-                    suggestion(name, seen.clone())
+                    hint.unwrap_or_else(|| suggestion(name, seen.clone()))
                 )));
             }
         }

@@ -234,6 +234,11 @@ impl Page<'_> {
         lines
     }
 
+    /// The lines of the settings that accept the fault of the chosen alert.
+    fn accepting(&self) -> Option<String> {
+        accept::lines(self.alert)
+    }
+
     /// The path of the page that ends it, if it is a maintenance that goes on.
     fn end_of_maintenance(&self) -> Option<String> {
         let name = self.found.live.as_ref()?.maintained.as_ref()?;

@@ -16,6 +16,7 @@ use tokio::time::{Instant, timeout};
 
 use super::problems::{ALERT_PATH, page_path};
 use crate::mute::maintenance;
+use crate::mute::name::in_words;
 
 /// The page that ends a silence. The id of the silence follows it.
 pub(crate) const UNSILENCE_PATH: &str = "/unsilence";
@@ -91,7 +92,7 @@ impl Entry {
     pub(crate) fn of_maintenance(name: &str, until: Timestamp, now: Timestamp) -> Entry {
         let until = day_and_time(&until, &now);
         Entry {
-            line: format!("No messages about {name} until {until}"),
+            line: format!("No messages about {} until {until}", in_words(name)),
             undo: Some(Undo {
                 path: Some(format!("{}/0", maintenance::path_of(name))),
                 how: format!(

@@ -11,6 +11,6 @@ pub(crate) mod close;
 pub(crate) mod hosts;
 pub(crate) mod maintenance;
 pub(crate) mod maintenance_command;
-mod name;
+pub(crate) mod name;
 pub(crate) mod silences;
 pub(crate) mod unsilence;

@@ -37,7 +37,7 @@ pub(super) fn meant_by(typed: &str) -> Option<String> {
 }
 
 /// What a maintenance of this name is about, in a sentence.
-pub(super) fn in_words(name: &str) -> &str {
+pub(crate) fn in_words(name: &str) -> &str {
     if name == WHOLE_HOUSE {
         "the whole house"
     } else {

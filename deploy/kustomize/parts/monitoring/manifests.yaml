@@ -1331,7 +1331,7 @@ spec:
         annotations:
           action: |-
             {{range
-            printf `gjallarhorn:current{alertname="ZfsDiskLagging",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Check the cable of the disk ({{$labels.name}}), and look for resets: `sudo dmesg -T | tail -50`. If it stays slow, replace it{{range query (printf `topk(1,zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q})` $labels.job $labels.instance $labels.pool $labels.vdev)}}: {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}`sudo {{.Labels.replace}}`{{end}}{{end}}.
+            printf `gjallarhorn:current{alertname="ZfsDiskLagging",alert_id=%q} or on() gjallarhorn:labels{alertname="ZfsDiskLagging",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Check the cable of the disk ({{$labels.name}}), and look for resets: `sudo dmesg -T | tail -50`. If it stays slow, replace it{{range query (printf `topk(1,zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q})` $labels.job $labels.instance $labels.pool $labels.vdev)}}: {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}`sudo {{.Labels.replace}}`{{end}}{{end}}.
           condition: zfs_vdev_slowdown_ratio >= 3
           description: This disk keeps taking at least 3 times as long as the other disks
             of its vdev. It slows down the whole pool, and may be about to fail.
@@ -1340,10 +1340,10 @@ spec:
             .Labels.since)}}{{end}}'
           guid: |-
             {{range
-            printf `gjallarhorn:current{alertname="ZfsDiskLagging",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{range query (printf `topk(1,zfs_disk_info{instance=%q,pool=%q,vdev=%q})` $labels.instance $labels.pool $labels.vdev)}}{{.Labels.guid}}{{end}}
+            printf `gjallarhorn:current{alertname="ZfsDiskLagging",alert_id=%q} or on() gjallarhorn:labels{alertname="ZfsDiskLagging",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{range query (printf `topk(1,zfs_disk_info{instance=%q,pool=%q,vdev=%q})` $labels.instance $labels.pool $labels.vdev)}}{{.Labels.guid}}{{end}}
           new_device: |-
             {{range
-            printf `gjallarhorn:current{alertname="ZfsDiskLagging",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{range query (printf `topk(1,zfs_disk_info{instance=%q,pool=%q,vdev=%q})` $labels.instance $labels.pool $labels.vdev)}}{{reReplaceAll "^.* " "" .Labels.replace}}{{end}}
+            printf `gjallarhorn:current{alertname="ZfsDiskLagging",alert_id=%q} or on() gjallarhorn:labels{alertname="ZfsDiskLagging",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{range query (printf `topk(1,zfs_disk_info{instance=%q,pool=%q,vdev=%q})` $labels.instance $labels.pool $labels.vdev)}}{{reReplaceAll "^.* " "" .Labels.replace}}{{end}}
           over: '{{stripPort $labels.instance}}: disk ({{$labels.name}}) in pool {{$labels.pool}},
             latency alert cleared'
           runbook_url: /runbooks/ZfsDiskLagging
@@ -2044,7 +2044,7 @@ spec:
         annotations:
           action: |-
             {{range
-            printf `gjallarhorn:current{alertname="DiskBadSectors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Check the backup of what is on it. Test the disk overnight: `sudo smartctl -t long {{print "/dev/" $labels.device | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}`.
+            printf `gjallarhorn:current{alertname="DiskBadSectors",alert_id=%q} or on() gjallarhorn:labels{alertname="DiskBadSectors",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Check the backup of what is on it. Test the disk overnight: `sudo smartctl -t long {{print "/dev/" $labels.device | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}`.
           condition: delta(smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"}[1d])
             > 0
           description: The disk cannot read these sectors. What was in them is lost, unless
@@ -2052,13 +2052,13 @@ spec:
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DiskBadSectors",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
-          over: '{{range printf `gjallarhorn:current{alertname="DiskBadSectors",alert_id=%q}`
-            $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}:
-            disk {{$labels.device}}, new bad sectors alert cleared'
+          over: |-
+            {{range
+            printf `gjallarhorn:current{alertname="DiskBadSectors",alert_id=%q} or on() gjallarhorn:labels{alertname="DiskBadSectors",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: disk {{$labels.device}}, new bad sectors alert cleared
           runbook_url: /runbooks/DiskBadSectors
           summary: |-
             {{range
-            printf `gjallarhorn:current{alertname="DiskBadSectors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: disk {{$labels.device}} has {{$value}} unreadable {{if eq $value 1.0}}sector{{else}}sectors{{end}}, more than yesterday. Plan a new disk
+            printf `gjallarhorn:current{alertname="DiskBadSectors",alert_id=%q} or on() gjallarhorn:labels{alertname="DiskBadSectors",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: disk {{$labels.device}} has {{$value}} unreadable {{if eq $value 1.0}}sector{{else}}sectors{{end}}, more than yesterday. Plan a new disk
         expr: |
           gjallarhorn:alert:value{alertname="DiskBadSectors"}and gjallarhorn:alert:lasted>=300
         labels:
@@ -2215,7 +2215,7 @@ spec:
         annotations:
           action: |-
             {{range
-            printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Find what is large: `sudo du -xh -t 10M {{or $labels.alert_subject "/" | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}} | sort -h | tail -20`.{{if match "^(/|/var|/var/log)?$" $labels.alert_subject}} The runbook says what is safe to delete.{{end}}
+            printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q} or on() gjallarhorn:labels{alertname="HostDiskFull",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Find what is large: `sudo du -xh -t 10M {{or $labels.alert_subject "/" | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}} | sort -h | tail -20`.{{if match "^(/|/var|/var/log)?$" $labels.alert_subject}} The runbook says what is safe to delete.{{end}}
           condition: (node_filesystem_avail_bytes or host_filesystem_avail_bytes) < 2 *
             2^30 and 100 * gjallarhorn:term:free_part < 10
           description: Databases and logs cannot write to a full disk. MicroK8s stops pods
@@ -2225,11 +2225,12 @@ spec:
             .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: full disk alert cleared'
           runbook_url: /runbooks/HostDiskFull
-          subjects: '{{range printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}`
-            $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$labels.alert_subject}}'
+          subjects: '{{range printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}
+            or on() gjallarhorn:labels{alertname="HostDiskFull",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels
+            = .Labels}}{{end}}{{$labels.alert_subject}}'
           summary: |-
             {{range
-            printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{reReplaceAll "^/?$" "the system disk" $labels.alert_subject}} is {{$d:=printf "instance=%q,device=%q" $labels.instance $labels.device}}{{with query (printf `100-100*min(host_filesystem_avail_bytes{%s}/host_filesystem_size_bytes or node_filesystem_avail_bytes{%s}/node_filesystem_size_bytes)` $d $d)}}{{printf "%.0f" (first .).Value}} %{{else}}almost{{end}} full, only {{printf "%.1f" $value}} GiB left. Delete files before programs fail
+            printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q} or on() gjallarhorn:labels{alertname="HostDiskFull",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{reReplaceAll "^/?$" "the system disk" $labels.alert_subject}} is {{$d:=printf "instance=%q,device=%q" $labels.instance $labels.device}}{{with query (printf `100-100*min(host_filesystem_avail_bytes{%s}/host_filesystem_size_bytes or node_filesystem_avail_bytes{%s}/node_filesystem_size_bytes)` $d $d)}}{{printf "%.0f" (first .).Value}} %{{else}}almost{{end}} full, only {{printf "%.1f" $value}} GiB left. Delete files before programs fail
         expr: |
           gjallarhorn:alert:value{alertname="HostDiskFull"}and gjallarhorn:alert:lasted>=300
         labels:
@@ -2240,7 +2241,7 @@ spec:
         annotations:
           action: |-
             {{range
-            printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Find what is large: `sudo du -xh -t 10M {{or $labels.alert_subject "/" | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}} | sort -h | tail -20`.{{if match "^/boot" $labels.alert_subject}} Delete no kernel by hand: the runbook has the steps.{{end}}
+            printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q} or on() gjallarhorn:labels{alertname="HostDiskFilling",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Find what is large: `sudo du -xh -t 10M {{or $labels.alert_subject "/" | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}} | sort -h | tail -20`.{{if match "^/boot" $labels.alert_subject}} Delete no kernel by hand: the runbook has the steps.{{end}}
           condition: 100 * host_filesystem_avail_bytes / host_filesystem_size_bytes < 100
             - 90 and (host_filesystem_avail_bytes < 20 * 2^30 or 100 * host_filesystem_avail_bytes
             / host_filesystem_size_bytes < 5)
@@ -2250,13 +2251,14 @@ spec:
             .Labels.since)}}{{end}}'
           over: |-
             {{range
-            printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}}, disk space alert cleared
+            printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q} or on() gjallarhorn:labels{alertname="HostDiskFilling",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}}, disk space alert cleared
           runbook_url: /runbooks/HostDiskFilling
-          subjects: '{{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}`
-            $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$labels.alert_subject}}'
+          subjects: '{{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}
+            or on() gjallarhorn:labels{alertname="HostDiskFilling",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels
+            = .Labels}}{{end}}{{$labels.alert_subject}}'
           summary: |-
             {{range
-            printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}} is {{if lt $value 0.005}}full, nothing can be saved there{{else}}{{$d:=printf "instance=%q,device=%q" $labels.instance $labels.device}}{{with query (printf `100-100*min(host_filesystem_avail_bytes{%s}/host_filesystem_size_bytes or node_filesystem_avail_bytes{%s}/node_filesystem_size_bytes)` $d $d)}}{{printf "%.0f" (first .).Value}} %{{else}}almost{{end}} full, {{printf "%.1f" $value}} GiB left{{end}}. See what is large with du
+            printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q} or on() gjallarhorn:labels{alertname="HostDiskFilling",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}} is {{if lt $value 0.005}}full, nothing can be saved there{{else}}{{$d:=printf "instance=%q,device=%q" $labels.instance $labels.device}}{{with query (printf `100-100*min(host_filesystem_avail_bytes{%s}/host_filesystem_size_bytes or node_filesystem_avail_bytes{%s}/node_filesystem_size_bytes)` $d $d)}}{{printf "%.0f" (first .).Value}} %{{else}}almost{{end}} full, {{printf "%.1f" $value}} GiB left{{end}}. See what is large with du
         expr: |
           gjallarhorn:alert:value{alertname="HostDiskFilling"}and gjallarhorn:alert:lasted>=3600
         labels:
@@ -2267,7 +2269,7 @@ spec:
         annotations:
           action: |-
             {{range
-            printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Find folders with many small files: `sudo du -x --inodes -t 1000 {{or $labels.alert_subject "/" | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}} | sort -n | tail -20`.
+            printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q} or on() gjallarhorn:labels{alertname="HostInodesLow",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Find folders with many small files: `sudo du -x --inodes -t 1000 {{or $labels.alert_subject "/" | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}} | sort -n | tail -20`.
           condition: 100 * host_filesystem_files_free / host_filesystem_files < 5
           description: Nothing can create a file when the inodes are used up, although `df
             -h` still shows free space.
@@ -2276,13 +2278,14 @@ spec:
             .Labels.since)}}{{end}}'
           over: |-
             {{range
-            printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}}, too many files alert cleared
+            printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q} or on() gjallarhorn:labels{alertname="HostInodesLow",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}}, too many files alert cleared
           runbook_url: /runbooks/HostInodesLow
-          subjects: '{{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}`
-            $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$labels.alert_subject}}'
+          subjects: '{{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}
+            or on() gjallarhorn:labels{alertname="HostInodesLow",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels
+            = .Labels}}{{end}}{{$labels.alert_subject}}'
           summary: |-
             {{range
-            printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}} has too many files ({{printf "%.0f" $value}}% of inodes left), soon no new ones. Delete old ones
+            printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q} or on() gjallarhorn:labels{alertname="HostInodesLow",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject $labels.device | reReplaceAll "^/$" "the system disk"}} has too many files ({{printf "%.0f" $value}}% of inodes left), soon no new ones. Delete old ones
         expr: |
           gjallarhorn:alert:value{alertname="HostInodesLow"}and gjallarhorn:alert:lasted>=1800
         labels:
@@ -2336,7 +2339,7 @@ spec:
         annotations:
           action: |-
             {{range
-            printf `gjallarhorn:current{alertname="DiskFailing",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Make sure that there is a good backup of what is on it, then replace it.{{with query (printf `smartctl_device{instance=%q,device=%q}` $labels.instance $labels.device)}}{{with (first .).Labels}} It is a {{.model_name}} with the serial number {{.serial_number}}.{{end}}{{end}}
+            printf `gjallarhorn:current{alertname="DiskFailing",alert_id=%q} or on() gjallarhorn:labels{alertname="DiskFailing",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}Make sure that there is a good backup of what is on it, then replace it.{{with query (printf `smartctl_device{instance=%q,device=%q}` $labels.instance $labels.device)}}{{with (first .).Labels}} It is a {{.model_name}} with the serial number {{.serial_number}}.{{end}}{{end}}
           condition: smartctl_device_smart_status == 0 or smartctl_device_critical_warning
             > 0
           description: Disks that report this often stop within days or weeks. In a ZFS
@@ -2344,13 +2347,13 @@ spec:
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DiskFailing",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
-          over: '{{range printf `gjallarhorn:current{alertname="DiskFailing",alert_id=%q}`
-            $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}:
-            disk {{$labels.device}}, failing disk alert cleared'
+          over: |-
+            {{range
+            printf `gjallarhorn:current{alertname="DiskFailing",alert_id=%q} or on() gjallarhorn:labels{alertname="DiskFailing",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: disk {{$labels.device}}, failing disk alert cleared
           runbook_url: /runbooks/DiskFailing
           summary: |-
             {{range
-            printf `gjallarhorn:current{alertname="DiskFailing",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: disk {{$labels.device}} reports that it is failing. Check its backup, then replace it
+            printf `gjallarhorn:current{alertname="DiskFailing",alert_id=%q} or on() gjallarhorn:labels{alertname="DiskFailing",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: disk {{$labels.device}} reports that it is failing. Check its backup, then replace it
         expr: |
           gjallarhorn:alert:value{alertname="DiskFailing"}and gjallarhorn:alert:lasted>=240
         labels:
@@ -3637,11 +3640,11 @@ spec:
             .Labels.since)}}{{end}}'
           over: |-
             {{range
-            printf `gjallarhorn:current{alertname="HostTooHot",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{reReplaceAll "^(platform|nvme|thermal_thermal)_" "" $labels.chip | reReplaceAll "^pci0000:00_0000:00:1._3$" "CPU"}} temperature alert cleared
+            printf `gjallarhorn:current{alertname="HostTooHot",alert_id=%q} or on() gjallarhorn:labels{alertname="HostTooHot",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{reReplaceAll "^(platform|nvme|thermal_thermal)_" "" $labels.chip | reReplaceAll "^pci0000:00_0000:00:1._3$" "CPU"}} temperature alert cleared
           runbook_url: /runbooks/HostTooHot
           summary: |-
             {{range
-            printf `gjallarhorn:current{alertname="HostTooHot",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{reReplaceAll "^(platform|nvme|thermal_thermal)_" "" $labels.chip | reReplaceAll "^pci0000:00_0000:00:1._3$" "CPU"}} at {{printf "%.0f" $value}} °C, close to its limit. Check fans and dust
+            printf `gjallarhorn:current{alertname="HostTooHot",alert_id=%q} or on() gjallarhorn:labels{alertname="HostTooHot",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{reReplaceAll "^(platform|nvme|thermal_thermal)_" "" $labels.chip | reReplaceAll "^pci0000:00_0000:00:1._3$" "CPU"}} at {{printf "%.0f" $value}} °C, close to its limit. Check fans and dust
         expr: gjallarhorn:alert:value{alertname="HostTooHot"}and gjallarhorn:alert:lasted>=600
         labels:
           alert_group: ""
@@ -3721,13 +3724,13 @@ spec:
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostLinkSlow",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
-          over: '{{range printf `gjallarhorn:current{alertname="HostLinkSlow",alert_id=%q}`
-            $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}:
-            {{$labels.device}}, slow network alert cleared'
+          over: |-
+            {{range
+            printf `gjallarhorn:current{alertname="HostLinkSlow",alert_id=%q} or on() gjallarhorn:labels{alertname="HostLinkSlow",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{$labels.device}}, slow network alert cleared
           runbook_url: /runbooks/HostLinkSlow
           summary: |-
             {{range
-            printf `gjallarhorn:current{alertname="HostLinkSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{$labels.device}} runs at {{$value}}{{with query (printf `max(max_over_time(node_network_speed_bytes{instance=%q,device=%q}[7d])or max_over_time(host_network_speed_bytes{instance=%q,device=%q}[7d]))/125000` $labels.instance $labels.device $labels.instance $labels.device)}} instead of {{(first .).Value}}{{end}} Mbit/s. Replace the cable
+            printf `gjallarhorn:current{alertname="HostLinkSlow",alert_id=%q} or on() gjallarhorn:labels{alertname="HostLinkSlow",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{$labels.device}} runs at {{$value}}{{with query (printf `max(max_over_time(node_network_speed_bytes{instance=%q,device=%q}[7d])or max_over_time(host_network_speed_bytes{instance=%q,device=%q}[7d]))/125000` $labels.instance $labels.device $labels.instance $labels.device)}} instead of {{(first .).Value}}{{end}} Mbit/s. Replace the cable
         expr: |
           gjallarhorn:alert:value{alertname="HostLinkSlow"}and gjallarhorn:alert:lasted>=900
         labels:
@@ -3746,13 +3749,14 @@ spec:
             .Labels.since)}}{{end}}'
           over: |-
             {{range
-            printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject (print "disk " $labels.device) | reReplaceAll "^/$" "the system disk"}}, errors alert cleared
+            printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q} or on() gjallarhorn:labels{alertname="DiskErrors",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject (print "disk " $labels.device) | reReplaceAll "^/$" "the system disk"}}, errors alert cleared
           runbook_url: /runbooks/DiskErrors
-          subjects: '{{range printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}`
-            $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$labels.alert_subject}}'
+          subjects: '{{range printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}
+            or on() gjallarhorn:labels{alertname="DiskErrors",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels
+            = .Labels}}{{end}}{{$labels.alert_subject}}'
           summary: |-
             {{range
-            printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject (print "disk " $labels.device) | reReplaceAll "^/$" "the system disk"}} has errors, it may be read-only now. Save its data, replace the disk
+            printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q} or on() gjallarhorn:labels{alertname="DiskErrors",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{stripPort $labels.instance}}: {{or $labels.alert_subject (print "disk " $labels.device) | reReplaceAll "^/$" "the system disk"}} has errors, it may be read-only now. Save its data, replace the disk
         expr: gjallarhorn:alert:value{alertname="DiskErrors"}
         labels:
           alert_group: ""
@@ -3871,7 +3875,7 @@ spec:
           runbook_url: /runbooks/WebsiteDown
           summary: |-
             {{$status:=0.0}}{{range
-            query (printf `max(house_website_status{target=%q})>=400` $labels.target)}}{{$status = .Value}}{{end}}{{$labels.target}}:{{if match "[.:]" $labels.target}} website{{end}} {{if $status}}answers with the error {{$status}}{{else if query (printf `max(house_website_status{target=%q})<300 unless on()max(house_probe_success{target=%q})==1` $labels.target $labels.target)}}answers without its text{{else}}does not work{{end}}. {{if eq $status 401.0 403.0}}Are its files there, or is a login new?{{else}}Check its service or pod{{end}}
+            query (printf `max(house_website_status{target=%q})>=400` $labels.target)}}{{$status = .Value}}{{end}}{{$labels.target}}:{{if match "[.:]" $labels.target}} website{{end}} {{if $status}}answers with the error {{$status}}{{else if query (printf `max(house_website_status{target=%q})<300 unless on()max(house_probe_success{target=%q})==1` $labels.target $labels.target)}}answers without the expected text{{else}}does not work{{end}}. {{if eq $status 401.0 403.0}}Are its files there, or is a login new?{{else}}Check its service or pod{{end}}
         expr: |
           gjallarhorn:alert:value{alertname="WebsiteDown"}and gjallarhorn:alert:lasted>=600
         labels:
@@ -5781,27 +5785,27 @@ spec:
         annotations:
           action: |-
             {{range
-            printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{if query (printf `gjallarhorn:alert:value{%s,alertname="ZfsErrorsOnMostDisks"}` $p)}}Most disks of the pool have errors, so replace none yet. Check what they share: controller, cables, power supply and memory (`sudo dmesg -T | tail -50`). Then run `sudo zpool clear {{$labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}` and `sudo zpool scrub {{$labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}`.{{else}}Find the cause: `sudo smartctl -iHA {{$path:="DISK"}}{{range $info}}{{if and .Labels.device .Labels.slot}}{{$path = print "/dev/disk/by-path/" .Labels.slot}}{{end}}{{end}}{{$path | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}`. If it was a cable: `sudo zpool clear {{$labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}` and `sudo zpool scrub {{$labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}`. If it is the disk{{range $info}} ({{.Labels.name}}){{end}}: {{range $info}}{{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`sudo {{reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" .Labels.replace}}`, where NEW is the new disk{{end}}{{else}}`sudo zpool replace {{$labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}} OLD NEW`{{end}}.{{end}}
+            printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q} or on() gjallarhorn:labels{alertname="ZfsDeviceErrors",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{if query (printf `gjallarhorn:alert:value{%s,alertname="ZfsErrorsOnMostDisks"}` $p)}}Most disks of the pool have errors, so replace none yet. Check what they share: controller, cables, power supply and memory (`sudo dmesg -T | tail -50`). Then run `sudo zpool clear {{$labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}` and `sudo zpool scrub {{$labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}`.{{else}}Find the cause: `sudo smartctl -iHA {{$path:="DISK"}}{{range $info}}{{if and .Labels.device .Labels.slot}}{{$path = print "/dev/disk/by-path/" .Labels.slot}}{{end}}{{end}}{{$path | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}`. If it was a cable: `sudo zpool clear {{$labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}` and `sudo zpool scrub {{$labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}`. If it is the disk{{range $info}} ({{.Labels.name}}){{end}}: {{range $info}}{{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`sudo {{reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" .Labels.replace}}`, where NEW is the new disk{{end}}{{else}}`sudo zpool replace {{$labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}} OLD NEW`{{end}}.{{end}}
           condition: zfs_vdev_errors_total{type=~"read|write|checksum"} > 0
           description: |-
             {{range
-            printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}The disk ({{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}){{else}}Disk {{$labels.disk}} ({{$labels.vdev}}){{end}} has had read, write or checksum errors {{if query (printf `zfs_disk_earlier_errors{%s,vdev=%q}` $p $labels.vdev)}}that `zpool status` no longer shows{{else}}since the pool was imported or last cleared{{end}}. ZFS repaired what it could from the other disks.
+            printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q} or on() gjallarhorn:labels{alertname="ZfsDeviceErrors",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}The disk ({{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}){{else}}Disk {{$labels.disk}} ({{$labels.vdev}}){{end}} has had read, write or checksum errors {{if query (printf `zfs_disk_earlier_errors{%s,vdev=%q}` $p $labels.vdev)}}that `zpool status` no longer shows{{else}}since the pool was imported or last cleared{{end}}. ZFS repaired what it could from the other disks.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDeviceErrors",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           guid: |-
             {{range
-            printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{if not (query (printf `gjallarhorn:alert:value{%s,alertname="ZfsErrorsOnMostDisks"}` $p))}}{{range $info}}{{.Labels.guid}}{{end}}{{end}}
+            printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q} or on() gjallarhorn:labels{alertname="ZfsDeviceErrors",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{if not (query (printf `gjallarhorn:alert:value{%s,alertname="ZfsErrorsOnMostDisks"}` $p))}}{{range $info}}{{.Labels.guid}}{{end}}{{end}}
           new_device: |-
             {{range
-            printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{if not (query (printf `gjallarhorn:alert:value{%s,alertname="ZfsErrorsOnMostDisks"}` $p))}}{{range $info}}{{reReplaceAll "^.* " "" .Labels.replace}}{{end}}{{end}}
+            printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q} or on() gjallarhorn:labels{alertname="ZfsDeviceErrors",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{if not (query (printf `gjallarhorn:alert:value{%s,alertname="ZfsErrorsOnMostDisks"}` $p))}}{{range $info}}{{reReplaceAll "^.* " "" .Labels.replace}}{{end}}{{end}}
           over: |-
             {{range
-            printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: disk {{range $info}}({{.Labels.name}}){{else}}{{reReplaceAll "^.{8,}(.{4})$" "…$1" (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk)}}{{end}} in pool {{$labels.pool}}, errors alert cleared
+            printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q} or on() gjallarhorn:labels{alertname="ZfsDeviceErrors",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: disk {{range $info}}({{.Labels.name}}){{else}}{{reReplaceAll "^.{8,}(.{4})$" "…$1" (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk)}}{{end}} in pool {{$labels.pool}}, errors alert cleared
           runbook_url: /runbooks/ZfsDeviceErrors
           summary: |-
             {{range
-            printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: disk {{range $info}}({{.Labels.name}}){{else}}{{reReplaceAll "^.{8,}(.{4})$" "…$1" (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk)}}{{end}} in pool {{$labels.pool}} has {{$value}} {{if eq $value 1.0}}error{{else}}errors{{end}}. {{if $labels.state}}ZFS calls it DEGRADED{{else}}Check its cable and SMART{{end}}
+            printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q} or on() gjallarhorn:labels{alertname="ZfsDeviceErrors",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: disk {{range $info}}({{.Labels.name}}){{else}}{{reReplaceAll "^.{8,}(.{4})$" "…$1" (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk)}}{{end}} in pool {{$labels.pool}} has {{$value}} {{if eq $value 1.0}}error{{else}}errors{{end}}. {{if $labels.state}}ZFS calls it DEGRADED{{else}}Check its cable and SMART{{end}}
         expr: |
           gjallarhorn:alert:value{alertname="ZfsDeviceErrors"}and gjallarhorn:alert:lasted>=120
         labels:
@@ -5834,27 +5838,27 @@ spec:
         annotations:
           action: |-
             {{range
-            printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}Find the cause: `sudo smartctl -iHA {{$path:="DISK"}}{{range $info}}{{if and .Labels.device .Labels.slot}}{{$path = print "/dev/disk/by-path/" .Labels.slot}}{{end}}{{end}}{{$path | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}` and `sudo dmesg -T | tail -50`. If it is the disk{{range $info}} ({{.Labels.name}}){{end}}, replace it before it fails: {{range $info}}{{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`sudo {{reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" .Labels.replace}}`, where NEW is the new disk{{end}}{{else}}`sudo zpool replace {{$labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}} OLD NEW`{{end}}.
+            printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q} or on() gjallarhorn:labels{alertname="ZfsDiskSlow",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}Find the cause: `sudo smartctl -iHA {{$path:="DISK"}}{{range $info}}{{if and .Labels.device .Labels.slot}}{{$path = print "/dev/disk/by-path/" .Labels.slot}}{{end}}{{end}}{{$path | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}` and `sudo dmesg -T | tail -50`. If it is the disk{{range $info}} ({{.Labels.name}}){{end}}, replace it before it fails: {{range $info}}{{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`sudo {{reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" .Labels.replace}}`, where NEW is the new disk{{end}}{{else}}`sudo zpool replace {{$labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}} OLD NEW`{{end}}.
           condition: increase(zfs_vdev_slow_ios_total[1h]) > 0
           description: |-
             {{range
-            printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}The disk ({{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}){{else}}Disk {{$labels.disk}} ({{$labels.vdev}}){{end}} had {{$value}} slow {{if eq $value 1.0}}request{{else}}requests{{end}} within the last hour: it took over 30 seconds, or ZFS 2.4 stopped reading from it for a while. One slow disk slows down the whole pool.
+            printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q} or on() gjallarhorn:labels{alertname="ZfsDiskSlow",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}The disk ({{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}){{else}}Disk {{$labels.disk}} ({{$labels.vdev}}){{end}} had {{$value}} slow {{if eq $value 1.0}}request{{else}}requests{{end}} within the last hour: it took over 30 seconds, or ZFS 2.4 stopped reading from it for a while. One slow disk slows down the whole pool.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDiskSlow",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           guid: |-
             {{range
-            printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}{{.Labels.guid}}{{end}}
+            printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q} or on() gjallarhorn:labels{alertname="ZfsDiskSlow",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}{{.Labels.guid}}{{end}}
           new_device: |-
             {{range
-            printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}{{reReplaceAll "^.* " "" .Labels.replace}}{{end}}
+            printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q} or on() gjallarhorn:labels{alertname="ZfsDiskSlow",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}{{reReplaceAll "^.* " "" .Labels.replace}}{{end}}
           over: |-
             {{range
-            printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: disk {{range $info}}({{.Labels.name}}){{else}}{{reReplaceAll "^.{8,}(.{4})$" "…$1" (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk)}}{{end}} in pool {{$labels.pool}}, slow disk alert cleared
+            printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q} or on() gjallarhorn:labels{alertname="ZfsDiskSlow",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: disk {{range $info}}({{.Labels.name}}){{else}}{{reReplaceAll "^.{8,}(.{4})$" "…$1" (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk)}}{{end}} in pool {{$labels.pool}}, slow disk alert cleared
           runbook_url: /runbooks/ZfsDiskSlow
           summary: |-
             {{range
-            printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: disk {{range $info}}({{.Labels.name}}){{else}}{{reReplaceAll "^.{8,}(.{4})$" "…$1" (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk)}}{{end}} in pool {{$labels.pool}} is very slow to answer. Check its cable and SMART
+            printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q} or on() gjallarhorn:labels{alertname="ZfsDiskSlow",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: disk {{range $info}}({{.Labels.name}}){{else}}{{reReplaceAll "^.{8,}(.{4})$" "…$1" (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk)}}{{end}} in pool {{$labels.pool}} is very slow to answer. Check its cable and SMART
         expr: |
           gjallarhorn:alert:value{alertname="ZfsDiskSlow"}and gjallarhorn:alert:lasted>=120
         labels:
@@ -5865,27 +5869,27 @@ spec:
         annotations:
           action: |-
             {{range
-            printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}Check the cable of the disk ({{.Labels.name}}). If it does not come back: {{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`sudo {{reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" .Labels.replace}}`, where NEW is the new disk{{end}}.{{else}}See what is wrong with it: `sudo zpool status {{$labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}`. The runbook says how to replace it.{{end}}
+            printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q} or on() gjallarhorn:labels{alertname="ZfsSpareFailed",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}Check the cable of the disk ({{.Labels.name}}). If it does not come back: {{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`sudo {{reReplaceAll "^(.*) && (.*)$" "$2`, then `sudo $1" .Labels.replace}}`, where NEW is the new disk{{end}}.{{else}}See what is wrong with it: `sudo zpool status {{$labels.pool | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}`. The runbook says how to replace it.{{end}}
           condition: zfs_vdev_state{state!="online"} == 1 and on (vdev) zfs_vdev_info{class=~"spare|cache"}
           description: |-
             {{range
-            printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{if eq $labels.class "spare"}}When the next disk of {{$labels.pool}} fails, nothing takes its place.{{else}}The data of {{$labels.pool}} is safe, reading it may be slower.{{end}}{{range $info}} Disk: {{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}.{{end}}
+            printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q} or on() gjallarhorn:labels{alertname="ZfsSpareFailed",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{if eq $labels.class "spare"}}When the next disk of {{$labels.pool}} fails, nothing takes its place.{{else}}The data of {{$labels.pool}} is safe, reading it may be slower.{{end}}{{range $info}} Disk: {{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll `(\.0\d*)?(\D?)$` " $2" (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}.{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsSpareFailed",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
           guid: |-
             {{range
-            printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}{{.Labels.guid}}{{end}}
+            printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q} or on() gjallarhorn:labels{alertname="ZfsSpareFailed",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}{{.Labels.guid}}{{end}}
           new_device: |-
             {{range
-            printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}{{reReplaceAll "^.* " "" .Labels.replace}}{{end}}
+            printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q} or on() gjallarhorn:labels{alertname="ZfsSpareFailed",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}{{reReplaceAll "^.* " "" .Labels.replace}}{{end}}
           over: |-
             {{range
-            printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: {{$labels.class}} disk{{range $info}} ({{.Labels.name}}){{end}} of pool {{$labels.pool}}, alert cleared
+            printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q} or on() gjallarhorn:labels{alertname="ZfsSpareFailed",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: {{$labels.class}} disk{{range $info}} ({{.Labels.name}}){{end}} of pool {{$labels.pool}}, alert cleared
           runbook_url: /runbooks/ZfsSpareFailed
           summary: |-
             {{range
-            printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: {{$labels.class}} disk{{range $info}} ({{.Labels.name}}){{end}} of pool {{$labels.pool}} failed{{if eq $labels.class "spare"}}, it cannot take over{{end}}. Replace it
+            printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q} or on() gjallarhorn:labels{alertname="ZfsSpareFailed",alert_id=%[1]q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1,zfs_disk_info{%s,vdev=%q}or on()last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: {{$labels.class}} disk{{range $info}} ({{.Labels.name}}){{end}} of pool {{$labels.pool}} failed{{if eq $labels.class "spare"}}, it cannot take over{{end}}. Replace it
         expr: |
           gjallarhorn:alert:value{alertname="ZfsSpareFailed"}and gjallarhorn:alert:lasted>=300
         labels:

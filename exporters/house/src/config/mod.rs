@@ -367,6 +367,7 @@ mod tests {
                 "two websites are called a",
             ),
             ("{'http://a?secret': {contains: x}}", "only letters"),
+            ("\n  a: http://a\n  Old Blog: http://b", "house:3: the name"),
             ("{all: 'http://a'}", "whole house"),
             ("[url: 'http://a', contains: x]", "below a name"),
             ("'http://a?secret'", "a list"),

@@ -6,7 +6,7 @@ use std::fmt;
 
 use schemars::JsonSchema;
 use serde::de::value::MapAccessDeserializer;
-use serde::de::{Error, MapAccess, SeqAccess, Visitor};
+use serde::de::{DeserializeSeed, Error, MapAccess, SeqAccess, Visitor};
 use serde::{Deserialize, Deserializer};
 
 use super::{Name, Scheme, Website};
@@ -97,12 +97,34 @@ impl<'de> Visitor<'de> for Websites {
 
     fn visit_map<M: MapAccess<'de>>(self, mut map: M) -> Result<Self::Value, M::Error> {
         let mut websites = Vec::new();
-        while let Some(name) = map.next_key()? {
-            let name = checked(name).map_err(Error::custom)?;
+        while let Some(name) = map.next_key_seed(NameOfWebsite)? {
             let Named(keys) = map.next_value()?;
             websites.push(keys.website(name).map_err(Error::custom)?);
         }
         Ok(websites)
+    }
+}
+
+/// Reads a name. An error that is made here gets its line.
+struct NameOfWebsite;
+
+impl<'de> DeserializeSeed<'de> for NameOfWebsite {
+    type Value = String;
+
+    fn deserialize<D: Deserializer<'de>>(self, input: D) -> Result<String, D::Error> {
+        input.deserialize_str(self)
+    }
+}
+
+impl Visitor<'_> for NameOfWebsite {
+    type Value = String;
+
+    fn expecting(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        out.write_str("a name")
+    }
+
+    fn visit_str<E: Error>(self, name: &str) -> Result<String, E> {
+        checked(name.to_owned()).map_err(E::custom)
     }
 }
 

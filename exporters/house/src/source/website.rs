@@ -175,7 +175,7 @@ fn has_text(website: &Website, body: &[u8]) -> io::Result<Reached> {
         "the first MiB of "
     };
     Err(io::Error::other(format!(
-        "{part}its answer lacks the text of `contains`"
+        "{part}its answer lacks the text {text:?}"
     )))
 }
 
@@ -243,13 +243,9 @@ mod tests {
             (
                 200,
                 &far,
-                Some("the first MiB of its answer lacks the text of `contains`"),
+                Some("the first MiB of its answer lacks the text \"models\""),
             ),
-            (
-                200,
-                "Models",
-                Some("its answer lacks the text of `contains`"),
-            ),
+            (200, "Models", Some("its answer lacks the text \"models\"")),
             (401, "models", Some("it answers with the status 401")),
         ] {
             let server = TcpListener::bind("127.0.0.1:0").unwrap();

@@ -104,7 +104,7 @@ fn only_the_other_things_ring_with_the_rules_of_the_router_and_the_chart_and_the
     let mut input = Vec::new();
     let more = [
         mount("sdd", "/mnt/loose", 4),
-        mount("sde", "/mnt/strict", 4),
+        mount("sde", "/mnt/strict", 25),
     ]
     .concat();
     for ((series, first), (_, last)) in samples(false, 8).into_iter().zip(samples(false, 9)) {
@@ -143,6 +143,14 @@ fn only_the_other_things_ring_with_the_rules_of_the_router_and_the_chart_and_the
     Ok(())
 }
 
+/// Deletes the lines of the other things.
+fn keep_only(setting: &mut Value, thing: &str) {
+    if let Some(keys) = setting.as_object_mut() {
+        keys.retain(|name, value| value.is_object() || name == thing);
+        keys.values_mut().for_each(|below| keep_only(below, thing));
+    }
+}
+
 /// Serves the newest samples.
 fn serve(samples: Arc<Mutex<Vec<(String, u64)>>>) -> Result<u16> {
     let listener = TcpListener::bind("127.0.0.1:0")?;
@@ -168,7 +176,7 @@ fn slowly_the_printed_lines_end_four_alerts_and_the_house_is_green_after_the_oth
 -> Result<()> {
     let served = Arc::new(Mutex::new(samples(false, 8)));
     let home = Home::with(serve(served.clone())?, &["odin"])?;
-    let quick = json!({"HostUnitFailed": {"for": 0}, "HostDiskFilling": {"for": "1m"}, "WebsiteDown": {"for": 0}});
+    let quick = json!({"HostUnitFailed": {"for": 0}, "HostDiskFilling": {"for": 0}, "WebsiteDown": {"for": 0}});
     let apply = |alerts: &Value| {
         home.apply(
             alerts
@@ -190,14 +198,11 @@ fn slowly_the_printed_lines_end_four_alerts_and_the_house_is_green_after_the_oth
     ] {
         home.shows("", thing)?;
         let said = home.says(&["explain", alert])?;
-        let mut blocks = said
-            .split("\n\n")
-            .filter(|block| block.starts_with("alerts:"));
-        let lines = blocks
-            .find(|lines| lines.contains(thing))
-            .context(said.clone())?;
-        settings[alert] = yaml_serde::from_str::<Value>(lines)?["alerts"][alert].take();
-        settings[alert]["for"] = "1m".into();
+        let lines = &said[said.find("\nalerts:").context(said.clone())?..];
+        let mut all = yaml_serde::from_str::<Value>(lines)?["alerts"][alert].take();
+        keep_only(&mut all, thing);
+        settings[alert] = all;
+        settings[alert]["for"] = 0.into();
     }
     ensure!(
         settings["SmartErrorsGrowing"]["disks"] == json!({"OLD8": 8}),

@@ -203,8 +203,8 @@ fn by_alert(groups: &Groups) -> Groups {
             .and_then(|rest| rest.split_once(")+time()"))
         {
             alerts.extend(
-                off.trim_end_matches('}')
-                    .split("}or")
+                format!("or{off}")
+                    .split("orgjallarhorn:alert:open")
                     .map(|series| (series.to_owned(), Vec::new())),
             );
         }
