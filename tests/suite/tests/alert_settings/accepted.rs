@@ -29,6 +29,7 @@ fn samples(is_repaired: bool, old_sectors: u64) -> Vec<(String, u64)> {
         ),
         ("host_units_failed{}".to_owned(), 1 + bad),
         ("gjallarhorn_build_info{}".to_owned(), 1),
+        (r#"host_name_info{nodename="odin"}"#.to_owned(), 1),
         match is_repaired {
             true => (
                 r#"host_unit_recovered{name="ollama.service"}"#.to_owned(),

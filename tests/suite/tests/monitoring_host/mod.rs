@@ -6,6 +6,7 @@
     reason = "the commands and their output are the transcript of an installation"
 )]
 
+mod applications;
 mod as_it_comes;
 mod backups;
 mod compose;
