@@ -342,12 +342,14 @@ fn outlasts_gaps(case: &Case, rules: &Rules, intervals: Intervals) -> Result<u64
             !says_unknown(recovery),
             "it is still unknown when data is back"
         );
-        // The edit, and for a critical alert a line that says so too.
+        // The edit, that of the last reminder, and for a critical alert a line that says so too.
+        let was_reminded = messages[1..].iter().any(|message| message.rings);
+        let wanted = 1 + usize::from(was_reminded) + usize::from(case.severity == "critical");
         let mark = if rules.has_evidence { '✅' } else { '⚪' };
         let is_end = |message: &&Message| message.line.starts_with(mark);
         let ends: Vec<_> = after.into_iter().filter(is_end).collect();
         ensure!(
-            ends.len() == if case.severity == "critical" { 2 } else { 1 },
+            ends.len() == wanted,
             "{} messages with {mark}",
             ends.len()
         );

@@ -87,6 +87,10 @@ fn ollama_and_loki_ring_also_after_a_rebuild() -> Result<()> {
         &["The setup is complete"],
     )?;
 
+    home.first().shell(
+        r#"sed -i 's/^timing:/&\n  quiet_hours: "off"/' /etc/gjallarhorn/router.yaml; systemctl reload gjallarhorn-router"#,
+    )?;
+
     // What people try first leads to the right way.
     home.says(
         &format!("{setup} odin:3100"),

@@ -26,6 +26,9 @@ failed_backup() {
 # The replica is no longer watched, so nothing has a copy of its source.
 no_copy() {
   stop odin
+  # No recording shows the end of the resilver of the step before, so the exporter forgets it.
+  machines pool healthy
+  rm "$state"/exporter/odin/zfs*.yaml
   sed -i '/^    usb-disk:/,+2d; /^  coverage:/,$d' "$state/odin.yml"
   start odin env LD_PRELOAD="$state/space.so" "$programs/gjallarhorn-exporter" serve --config "$state/odin.yml" \
     --role={zfs,smart,backup,host,house} --web.listen-address "$here:19134" --state-dir "$state/exporter/odin" --root "$state/machines/odin"
@@ -49,7 +52,6 @@ say "done: start"
 while read -r step <&5; do
   case $step in
     resilver) resilver ;;
-    resilvered) machines pool healthy ;;
     'stopped Alertmanager') stop alertmanager ;;
     'restarted Alertmanager') alertmanager ;;
     'bad sectors') machines sectors 24 ;;

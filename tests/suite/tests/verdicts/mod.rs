@@ -196,8 +196,6 @@ fn every_screen_gives_the_same_verdicts_through_each_kind_of_fault() -> Result<(
     house.says(&["Not everything is known", "pool tank on odin: resilvering"])?;
     house.wanted = healthy;
 
-    house.take("resilvered")?;
-
     for (step, changes) in FAULTS {
         house.take(step)?;
         changes.iter().for_each(|change| house.expect(*change));
