@@ -65,6 +65,6 @@ two=$("$tools/helm" template gjallarhorn "$work/chart" --namespace gjallarhorn -
 standby=$(grep -o 'http://.*-standby.*:19193' "$work/two/alertmanager.yml")
 [[ $two == *"url: $standby"* ]] || fail "with two routers, Alertmanager does not send to the standby"
 
-rm -r "$work/chart/files/rules"
+rm -r "$work/chart/charts/content/files/rules"
 ! refusal=$("$tools/helm" template gjallarhorn "$work/chart" 2>&1) || fail "the chart can be installed without alert rules"
 [[ $refusal == *'has no alert rules'* ]] || fail "the chart without alert rules is refused for another reason: $refusal"

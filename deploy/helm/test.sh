@@ -153,6 +153,8 @@ for values in smart.enabled=false exporter.enabled=false exporter.privileged=fal
   render --set "monitoring.enabled=false,$values"
   lacks gjallarhorn-smart "with $values, the pod for SMART or its folder is there"
 done
+render --set smart.enabled=true,exporter.privileged=false
+has 'read-smart' "the pod for SMART is left out although it is asked for"
 render --show-only templates/smart.yaml --set exporter.nodeSelector.disks=many --set-json 'exporter.tolerations=[{"key": "nas"}]'
 has 'disks: many' "the pod for SMART runs on nodes without an exporter"
 has 'key: nas' "the pod for SMART lacks a toleration of the exporter"

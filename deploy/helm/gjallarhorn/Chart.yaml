@@ -6,3 +6,5 @@ version: 0.8.0
 appVersion: 0.8.0
 kubeVersion: ">=1.31.0-0"
 keywords: [prometheus, alertmanager, discord, zfs, raspberry-pi, microk8s, backup]
+dependencies:
+  - {name: content, version: 1.0.0}

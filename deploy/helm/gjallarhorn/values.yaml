@@ -36,9 +36,10 @@ exporter:
     limits: {memory: 64Mi}
 
 # The health of the disks (SMART and NVMe). A privileged pod without network runs the node's own smartctl as root, if it has one, and the
-# exporter reads its file. Only with `exporter.privileged`. Its settings are `smart` in `exporter.config`: docs/zfs/smart.md in the sources
+# exporter reads its file. Its settings are `smart` in `exporter.config`: docs/zfs/smart.md in the sources
 smart:
-  enabled: true
+  # true or false. If it is empty, the pod runs with `exporter.privileged`.
+  enabled: ""
   # The pod runs where both these and those of `exporter` allow it.
   nodeSelector: {}
   tolerations: [{operator: Exists}]

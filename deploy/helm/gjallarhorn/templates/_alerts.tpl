@@ -249,19 +249,19 @@ their own, the most specific `values`, and `on`. `included` says whether the ale
 {{- define "gjallarhorn.alerts" }}
 {{- $rules := .root.Values.monitoring.rules }}
 {{- $paths := list }}
-{{- range $path, $_ := .root.Files.Glob "files/rules/*.yaml" }}{{ $paths = append $paths $path }}{{ end }}
+{{- range $path, $_ := .root.Subcharts.content.Files.Glob "files/rules/*.yaml" }}{{ $paths = append $paths $path }}{{ end }}
 {{- if not $paths }}
 {{- fail "the chart has no alert rules, because its symbolic links are missing. Install the chart that `make push` has pushed" }}
 {{- end }}
 {{- /* kube-prometheus-stack has its own rules for what kubernetes and watchers are about. */}}
-{{- range $path, $_ := .root.Files.Glob "files/house-rules/*.yaml" }}
+{{- range $path, $_ := .root.Subcharts.content.Files.Glob "files/house-rules/*.yaml" }}
 {{- if not (has (base $path) (list "hosts.yaml" "kubernetes.yaml" "watchers.yaml")) }}{{ $paths = append $paths $path }}{{ end }}
 {{- end }}
 {{- range $key := list "other_exporters" "optional" }}
 {{- $set := replace "other_exporters" "house" $key }}
 {{- $files := get $rules $key | default list }}
 {{- range $file := ternary (list $files) $files (kindIs "string" $files) }}
-{{- range $path, $_ := $.root.Files.Glob (printf "files/%s-rules/%s.yaml" $set (ternary "*" $file (eq $file "all"))) }}
+{{- range $path, $_ := $.root.Subcharts.content.Files.Glob (printf "files/%s-rules/%s.yaml" $set (ternary "*" $file (eq $file "all"))) }}
 {{- $paths = append $paths $path | uniq }}
 {{- end }}
 {{- end }}
@@ -271,7 +271,7 @@ their own, the most specific `values`, and `on`. `included` says whether the ale
 {{- $paths = without $paths "files/rules/host-health.yaml" }}
 {{- end }}
 {{- $included := $paths }}{{ $changed := dict }}{{ $settings := dict }}
-{{- $file := ternary "alerts: {}" (.root.Files.Get "files/catalogue.yaml") (empty $rules.alerts) | fromYaml }}
+{{- $file := ternary "alerts: {}" (.root.Subcharts.content.Files.Get "files/catalogue.yaml") (empty $rules.alerts) | fromYaml }}
 {{- $catalogue := $file.alerts }}
 {{- range $name, $alert := $catalogue }}
 {{- $_ := set $alert "typed" $file.typed }}

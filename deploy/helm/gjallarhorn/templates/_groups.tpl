@@ -10,7 +10,7 @@ Sets each of `paths` in `into` to its groups. One file of each joined group has 
 {{- $bundles := dict }}{{ $owners := dict }}{{ $alertsOf := dict }}
 {{- range $path := sortAlpha .paths }}
 {{- $_ := set $.into $path list }}
-{{- range ($.root.Files.Get $path | fromYaml).groups }}
+{{- range ($.root.Subcharts.content.Files.Get $path | fromYaml).groups }}
 {{- $name := dir $path }}
 {{- if hasSuffix "-urgent" .name }}{{ $name = "files/rules/zfs.yaml" }}
 {{- else if regexMatch "^files/rules/(backup|datasets|zfs)" $path }}{{ $name = "files/rules/backup.yaml" }}

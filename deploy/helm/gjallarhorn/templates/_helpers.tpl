@@ -186,9 +186,11 @@ matchLabels: {{- include "gjallarhorn.selector" . | nindent 2 }}
 {{- end }}
 {{- end }}
 
-{{/* Not empty if the pod that reads the health of the disks is deployed. Whoever refuses a privileged exporter does not get it either. */}}
+{{/* Not empty if the pod that reads the health of the disks is deployed. Whoever refuses a privileged exporter gets it only on request. */}}
 {{- define "gjallarhorn.readsSmart" -}}
-{{- if and (.Values.smart).enabled (.Values.exporter).enabled (.Values.exporter).privileged }}true{{ end }}
+{{- $wanted := (.Values.smart).enabled }}
+{{- if not (kindIs "bool" $wanted) }}{{ $wanted = and .Values.smart (.Values.exporter).privileged }}{{ end }}
+{{- if and $wanted (.Values.exporter).enabled }}true{{ end }}
 {{- end }}
 
 {{/* The nodeSelector, tolerations and affinity of that pod: the nodes that both `exporter` and `smart` allow. */}}

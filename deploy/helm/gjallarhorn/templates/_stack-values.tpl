@@ -44,6 +44,11 @@ The values of kube-prometheus-stack: microk8s-values-keep-volumes.yaml, and thos
 {{- if and $lines (or $hasNoRetention (eq $size $wanted.retentionSize)) }}
 {{- $lines = printf "%s\n# A volume of hostpath-storage has no limit of its own.\nretentionSize: %s" $lines $wanted.retentionSize }}
 {{- end }}
+{{- /* A request that the stack has stays. Ours might also be above its limit. */}}
+{{- $memory := dig "resources" "requests" "memory" (dig "resources" "limits" "memory" "" $spec) $spec | toString }}
+{{- if and $memory (ne $memory $wanted.resources.requests.memory) }}
+{{- $text = regexReplaceAll "    # For five nodes.*\n    resources: .*" $text (printf "    # As the stack has it.\n    resources: {requests: {memory: %q}}" $memory) }}
+{{- end }}
 {{- with $lines }}{{ $text = replace "\n  prometheusSpec:" (print "\n  prometheusSpec:" (trim . | nindent 4)) $text }}{{ end }}
 {{- end }}
 

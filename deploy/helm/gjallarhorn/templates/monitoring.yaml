@@ -74,7 +74,7 @@ spec:
 {{- with .Values.router.config.external_url }}
 {{- $links = list (dict "targetBlank" true "title" "What to do" "url" (printf "%s/runbooks/${__value.raw}" (trimSuffix "/" .))) }}
 {{- end }}
-{{- range $path, $content := .Files.Glob "files/dashboards/*.json" }}
+{{- range $path, $content := .Subcharts.content.Files.Glob "files/dashboards/*.json" }}
 ---
 apiVersion: v1
 kind: ConfigMap
@@ -86,7 +86,7 @@ metadata:
   labels: {{- merge (include "gjallarhorn.labels" (dict "root" $ "component" "dashboard") | fromYaml) $monitoring.dashboards.labels | toYaml | nindent 4 }}
 data:
   {{ base $path }}: |
-    {{- $.Files.Get $path | replace `"value": []` (printf `"value": %s` (toJson $links)) | nindent 4 }}
+    {{- toString $content | replace `"value": []` (printf `"value": %s` (toJson $links)) | nindent 4 }}
 {{- end }}
 {{- end }}
 {{- end }}

@@ -348,11 +348,7 @@ fn outlasts_gaps(case: &Case, rules: &Rules, intervals: Intervals) -> Result<u64
         let mark = if rules.has_evidence { '✅' } else { '⚪' };
         let is_end = |message: &&Message| message.line.starts_with(mark);
         let ends: Vec<_> = after.into_iter().filter(is_end).collect();
-        ensure!(
-            ends.len() == wanted,
-            "{} messages with {mark}",
-            ends.len()
-        );
+        ensure!(ends.len() == wanted, "{} messages with {mark}", ends.len());
         Ok((ends[0].second - recovery).saturating_sub(case.within))
     };
     check().with_context(|| format!("recovery at {recovery} s\n{}", show(&messages)))

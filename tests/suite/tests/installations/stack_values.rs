@@ -24,6 +24,7 @@ impl Cluster {
         let (server, tools) = (ApiServer::start()?, provide("manifests.sh", &[])?);
         let deploy = checkout().join("deploy");
         server.shell(&format!("mkdir dist; ln -s '{}' .", deploy.display()))?;
+        server.apply("{apiVersion: v1, kind: Node, metadata: {name: pi-1, labels: {kubernetes.io/hostname: pi-1}}}")?;
         Ok(Cluster { server, tools })
     }
 
@@ -234,5 +235,62 @@ fn a_stack_that_helm_does_not_see_gets_no_volume_and_no_list() -> Result<()> {
 fn a_stack_that_is_not_installed_yet_gets_its_volumes() -> Result<()> {
     let written = Cluster::start()?.written("docs/gitops.md")?;
     assert_eq!(written, all_on_the_node()?);
+    Ok(())
+}
+
+#[test]
+#[ignore = "needs a Kubernetes API server"]
+fn no_values_are_written_that_have_no_effect_or_harm_the_stack() -> Result<()> {
+    let cluster = Cluster::with_operator()?;
+    let command = "helm template deploy/helm/stack-values --dry-run=server";
+    let refusal = |values: &str| cluster.shell(&format!("! {command} {values} 2>&1"));
+
+    for (key, value) in [
+        ("alertmanagerConfiguration", json!({"name": "own"})),
+        ("configSecret", json!("own")),
+    ] {
+        cluster.set(&json!({}), &json!({key: value}))?;
+        let said = refusal("")?;
+        ensure!(
+            said.contains(&format!("its configuration from `{key}`")),
+            "{said}"
+        );
+    }
+
+    for (kind, memory) in [("requests", "2Gi"), ("limits", "400Mi")] {
+        cluster.set(
+            &json!({"resources": {kind: {"memory": memory}}}),
+            &json!({}),
+        )?;
+        let written = cluster.written("docs/gitops.md")?;
+        assert_eq!(
+            written["prometheus"]["prometheusSpec"]["resources"],
+            json!({"requests": {"memory": memory}})
+        );
+    }
+
+    let said = refusal("--set node=Pi-1")?;
+    ensure!(
+        said.contains("no node `Pi-1`. Its nodes are: pi-1"),
+        "{said}"
+    );
+    Ok(())
+}
+
+/// Kubernetes refuses a Secret above 1 MiB, and with it each installation and upgrade.
+#[test]
+#[ignore = "needs a Kubernetes API server"]
+fn the_release_with_all_rules_takes_at_most_three_fifths_of_its_secret() -> Result<()> {
+    let said = Cluster::with_operator()?.shell(
+        "helm install gjallarhorn deploy/helm/gjallarhorn -n monitoring \
+           --set 'monitoring.rules.other_exporters={all},monitoring.rules.optional={all}' >&2
+         kubectl -n monitoring get secret sh.helm.release.v1.gjallarhorn.v1 -o 'jsonpath={.data.release}' | base64 -d | wc -c",
+    )?;
+    let bytes: usize = said.lines().last().unwrap_or_default().trim().parse()?;
+    println!("{bytes} bytes");
+    ensure!(
+        (100_000..(1 << 20) * 3 / 5).contains(&bytes),
+        "{bytes} bytes"
+    );
     Ok(())
 }

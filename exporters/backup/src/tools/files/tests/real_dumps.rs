@@ -81,7 +81,7 @@ fn judge(kind: &str, programs: &str) {
     for file in files(&folder.path().join("marked")) {
         let name = file.file_name().unwrap().to_str().unwrap();
         let (bytes, packed) = (fs::read(&file).unwrap(), format!("{name}.gz"));
-        let is_plain = finding(&file) == Finding::Marked;
+        let is_plain = matches!(finding(&file), Finding::Marked | Finding::Packed);
         if is_plain {
             assert_eq!(finding_of(&packed, &gzip(&bytes)), Finding::Whole, "{name}");
             let in_zstd = finding_of(&format!("{name}.zst"), &zstd(&file));
