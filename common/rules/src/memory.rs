@@ -76,9 +76,6 @@ impl Memory {
             names.set("unless_moved", String::new());
             names.set("lasted_before_move", String::new());
         }
-        if group.rules.iter().all(|alert| alert.unproven.is_none()) {
-            names.set("or_unproven", String::new());
-        }
         for rule in memory.before.iter_mut().chain(&mut memory.after) {
             rule.expr = names.fill(&rule.expr)?;
             let is_of_part = rule.record.as_deref() == Some(EVALUATED);

@@ -42,17 +42,8 @@ terms:
   host: .*\t(.*?)(?::(?:${usual_ports}))?
   # The longest time between two sights of a fault that counts towards its `for`, unless evaluations are further apart.
   longest_step: "150"
-  # After a start, a source may list its things late.
+  # After a start, a source may list its things late, and a service may start late.
   removed_after: 5m
-  # A service has as long to start after a boot. This is empty in a group in which no alert can end so.
-  or_unproven: |-
-
-    or on ${alert} label_replace(
-      0 * ${open} + time()
-      and on ${alert} last_over_time(gjallarhorn:alert:observed{alert_state="unproven"}[1ms])
-      and on ${alert} gjallarhorn:alert:observed{alert_state="unproven"} offset ${removed_after},
-      "alert_state", "unproven", "", ""
-    )
   # Seven days without data.
   expiry: "604800"
 
@@ -172,7 +163,13 @@ after:
         and on ${alert} last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])
         and on ${alert} gjallarhorn:alert:observed{alert_state="removed"} offset ${removed_after},
         "alert_state", "removed", "", ""
-      )${or_unproven}
+      )
+      or on ${alert} label_replace(
+        0 * ${open} + time()
+        and on ${alert} last_over_time(gjallarhorn:alert:observed{alert_state="unproven"}[1ms])
+        and on ${alert} gjallarhorn:alert:observed{alert_state="unproven"} offset ${removed_after},
+        "alert_state", "unproven", "", ""
+      )
       or on ${alert} label_replace(0 * (${open} < time() - ${expiry}) + time(), "alert_state", "expired", "", "")
       or on ${alert} label_replace(${value}, "alert_state", "no_data", "", "")
 

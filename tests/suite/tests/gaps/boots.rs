@@ -22,21 +22,31 @@ fn every_case_says_what_a_boot_does() -> Result<()> {
 }
 
 #[test]
-#[ignore = "needs promtool"]
+#[ignore = "needs promtool and Helm"]
 fn an_alert_whose_state_a_boot_wipes_ends_without_a_recovery() -> Result<()> {
+    let joined = super::forms::joined_groups()?;
     for_each(Case::is_wiped, |case, rules| {
-        let mut course = Course::until_it_fires(case, rules, INTERVALS);
-        course.without(Column::Fault, 2 * MINUTE, case.metrics());
-        course.add(Column::Booted, 12 * MINUTE);
-
-        let messages = course.messages(case, rules)?;
-        print!("{}", show(&messages));
-        let last = &messages.last().context("no message")?.line;
-        ensure!(
-            last.starts_with('⚪') && !last.contains("removed"),
-            "{last}"
-        );
-        ensure!(!messages.iter().any(is_green), "it has a ✅");
-        check_rings(&messages)
+        ends_without_a_recovery(case, rules, rules)?;
+        for groups in &joined {
+            ends_without_a_recovery(case, rules, &Rules::of(case, groups)?)
+                .context("in joined groups")?;
+        }
+        Ok(())
     })
+}
+
+fn ends_without_a_recovery(case: &Case, default: &Rules, rules: &Rules) -> Result<()> {
+    let mut course = Course::until_it_fires(case, default, INTERVALS);
+    course.without(Column::Fault, 2 * MINUTE, case.metrics());
+    course.add(Column::Booted, 12 * MINUTE);
+
+    let messages = course.messages(case, rules)?;
+    print!("{}", show(&messages));
+    let last = &messages.last().context("no message")?.line;
+    ensure!(
+        last.starts_with('⚪') && !last.contains("removed"),
+        "{last}"
+    );
+    ensure!(!messages.iter().any(is_green), "it has a ✅");
+    check_rings(&messages)
 }

@@ -95,7 +95,8 @@ fn an_alert_that_has_changed_its_file_has_evidence_in_joined_groups() -> Result<
     joined_rules_agree(|case| case.alert == "BackupStaleLock")
 }
 
-fn joined_rules_agree(is_included: fn(&Case) -> bool) -> Result<()> {
+/// The groups as `setup` and as the chart install them.
+pub(super) fn joined_groups() -> Result<[Vec<Value>; 2]> {
     let label = format!("      {}: {}\n", LABEL.0, LABEL.1);
     let mut of_setup = Vec::new();
     for file in Source::parse(ALL_ON)?.rule_files()? {
@@ -106,9 +107,14 @@ fn joined_rules_agree(is_included: fn(&Case) -> bool) -> Result<()> {
     for (name, rules) in of_chart(&helm()?, ALL_ON)? {
         chart.push(json!({"name": name, "rules": rules}));
     }
+    Ok([of_setup, chart])
+}
+
+fn joined_rules_agree(is_included: fn(&Case) -> bool) -> Result<()> {
+    let joined = joined_groups()?;
     for_each(is_included, |case, default| {
         let wanted = story(case, default, default)?;
-        for groups in [&of_setup, &chart] {
+        for groups in &joined {
             let found = story(case, default, &Rules::of(case, groups)?)?;
             ensure!(found == wanted, "{found:?}\nin its own file: {wanted:?}");
         }

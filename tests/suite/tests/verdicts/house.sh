@@ -27,7 +27,6 @@ failed_backup() {
 no_copy() {
   stop odin
   # No recording shows the end of the resilver of the step before, so the exporter forgets it.
-  machines pool healthy
   rm "$state"/exporter/odin/zfs*.yaml
   sed -i '/^    usb-disk:/,+2d; /^  coverage:/,$d' "$state/odin.yml"
   start odin env LD_PRELOAD="$state/space.so" "$programs/gjallarhorn-exporter" serve --config "$state/odin.yml" \
@@ -36,9 +35,9 @@ no_copy() {
 
 # The pool is ONLINE again, and a disk that is back waits for its resilver.
 resilver() {
-  machines pool replacing
+  machines pool offline
   sleep 10
-  machines pool healed
+  machines pool healthy
 }
 
 compile

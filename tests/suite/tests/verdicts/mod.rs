@@ -37,7 +37,7 @@ const HOUSE: [(&str, &str); 8] = [
 ];
 
 /// The disk of the recorded pool that is back, and waits for its resilver.
-const RESILVERED: &str = "K7PZ";
+const RESILVERED: &str = "C2MH";
 
 /// The kind and the name of a subject, and its new verdict.
 type Change = (&'static str, &'static str, Verdict);
