@@ -71,7 +71,7 @@ with_postgres() {
   pg_dump -Ft wiki >"$out/marked/format.tar"
   pg_dump -Fc wiki >"$out/unmarked/custom.dump"
   pg_dump -Fc -Z 0 wiki >"$out/unmarked/custom.sql"
-  pg_restore -f - "$out/unmarked/custom.dump" >"$out/marked/restored.sql"
+  pg_restore -f "$out/marked/restored.sql" "$out/unmarked/custom.dump"
   # These write line feeds as they are, so nothing tells a quoted mark from the real one.
   psql -qc "update pages set text = replace(text, '--', '')" wiki
   for option in inserts column-inserts; do pg_dump "--$option" wiki >"$out/marked/$option.sql"; done

@@ -6,9 +6,9 @@ const BEGINS_WITHIN: usize = 2048;
 /// At most so many bytes follow the last line: `\unrestrict`, or a remark of the job.
 const ENDS_WITHIN: usize = 512;
 
-const CLUSTER: &str = "-- PostgreSQL database cluster dump";
+const CLUSTER: &str = "-- PostgreSQL database cluster dump\n";
 const CLUSTER_END: &str = "-- PostgreSQL database cluster dump complete";
-const DATABASE: &str = "-- PostgreSQL database dump";
+const DATABASE: &str = "-- PostgreSQL database dump\n";
 const DATABASE_END: &str = "-- PostgreSQL database dump complete";
 
 /// How a first line begins, and how the last line of such a dump may begin.
