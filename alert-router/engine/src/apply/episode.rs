@@ -16,6 +16,8 @@ use crate::time::Timestamp;
 
 /// The most alerts of one webhook that each get a line in the history.
 const MAX_JOINED: usize = 5;
+/// The labels with the name of the unit, pool or disk that an alert is about.
+const NAMING_LABELS: [&str; 5] = ["name", "pool", "serial", "dataset", "mountpoint"];
 
 impl Group {
     /// Adds the facts of its episode to the last decision, if they may have changed.
@@ -182,6 +184,10 @@ impl Group {
         let things = alerts.iter().map(|alert| nodes::other_names(&alert.labels));
         let things = Vec::from_iter(things.flatten());
         let listed = alerts.iter().flat_map(|alert| alert.subjects());
+        // The text of several alerts may end with "and 2 more", which a search must find too.
+        let several = alerts.iter().filter(|_| alerts.len() > 1);
+        let labelled = several.flat_map(|alert| NAMING_LABELS.map(|name| alert.labels.get(name)));
+        let listed = listed.chain(labelled.flatten());
 
         EpisodeFacts {
             group: id.clone(),

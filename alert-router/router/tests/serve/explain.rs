@@ -344,6 +344,36 @@ fn an_alert_that_a_route_drops_says_so() {
 }
 
 #[test]
+fn a_unit_that_the_line_of_its_message_only_counts_is_found_after_its_end() {
+    let router = Router::with_token("");
+    for status in ["firing", "resolved"] {
+        let units = [
+            "taken.socket",
+            "daemon.service",
+            "agent.service",
+            "monthly.service",
+        ];
+        let alerts = units.map(|name| {
+            json!({
+                "status": status, "startsAt": "2026-01-05T02:10:00Z", "fingerprint": name,
+                "labels": {"alertname": "UnitFailed", "severity": "critical", "instance": "pi-2", "name": name},
+                "annotations": {"summary": format!("pi-2: {name} failed and does not run. See its log")},
+            })
+        });
+        let body = json!({"groupKey": "units", "alerts": alerts}).to_string();
+        assert_eq!(
+            router.ask_with("POST", "/v1/alertmanager", TOKEN, &body).0,
+            200
+        );
+        router.until("/history", "and 2 more");
+    }
+
+    router.until("/history", "no longer reported");
+    let (code, text) = router.command(&["explain", "monthly.service"]);
+    assert_eq!(code, Some(0), "{text}");
+}
+
+#[test]
 fn a_start_of_the_router_is_the_reason_for_a_late_arrival() {
     let router = Router::with_token("");
     send(&router, "PoolWorn", "warning", "tank", "firing", 10);
