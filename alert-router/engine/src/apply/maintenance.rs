@@ -188,7 +188,8 @@ impl State {
         if !group.is_own() {
             names.extend(nodes::first_word(alert).map(str::to_owned));
         }
-        let is_of_house = !group.is_own() && !(names.is_empty() && nodes::of(alert).is_empty());
+        let has_name = !names.is_empty() || !nodes::of(alert).is_empty();
+        let is_of_house = has_name && !group.is_own();
         let is_named = |name: &str| {
             (name == WHOLE_HOUSE && is_of_house)
                 || names.iter().any(|one| one.eq_ignore_ascii_case(name))
