@@ -302,7 +302,7 @@ families:
     version: 0.58.0
     labels: {job: any, instance: any, exported_namespace: any, name: any, ready: ["True", "False", Unknown], suspended: ["True", "False"]}
   - name: gotk_resource_info
-    from: kube-state-metrics with the configuration in deploy/cluster/parts/monitoring/release.yaml
+    from: kube-state-metrics with the configuration in deploy/helm/gjallarhorn/files/flux-metrics.yaml
     version: 2.20.0
     labels: {job: any, instance: any, exported_namespace: any, name: any, ready: ["True", "False", Unknown], suspended: ["true", "false"]}
   - name: argocd_app_info

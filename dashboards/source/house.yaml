@@ -124,11 +124,11 @@ rows:
             gaps: *kubernetes
             has: *has_kubernetes
           - expr: >-
-              count(
+              count(group by (exported_namespace, name) (
                 flux_resource_info{ready="False",suspended!="True"}
                 or gotk_resource_info{ready="False",suspended!="true"}
                 or argocd_app_info{autosync_enabled="true",sync_status!="Synced"}
-              )
+              ))
               or count(@ringing(FluxStuck|ArgoAppStuck))
               or 0 * count(flux_resource_info or gotk_resource_info or argocd_app_info)
             legend: Not applied from Git

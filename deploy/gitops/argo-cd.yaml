@@ -21,9 +21,13 @@ spec:
     helm:
       valuesObject:
         discordSecret: discord
+        discordSlackKey: slack
         router:
           nodeSelector: {} # name its node by kubernetes.io/hostname before the first commit
         # Argo CD does not let a chart look for kube-prometheus-stack. For MicroK8s' addon: observability and kube-prom-stack.
         monitoring:
           namespace: monitoring
           labels: {release: kube-prometheus-stack}
+          acceptMetricsLoss: false # set to true if Prometheus has a volume, or may lose its metrics once
+          rules:
+            other_exporters: [kubernetes, watchers]

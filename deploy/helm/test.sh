@@ -9,6 +9,8 @@ tools=$(tests/rig/peers/manifests.sh)
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
+tools_of_git=(--api-versions kustomize.toolkit.fluxcd.io/v1 --api-versions argoproj.io/v1alpha1/Application)
+
 helm() { "$tools/helm" "$@" 2> >(grep -v 'found symbolic link' >&2); }
 
 # Writes each configuration file of the programs to FOLDER/CONFIGMAP/. The secrets that they name are made in the temporary folder.
@@ -42,7 +44,7 @@ check_exporter() { # FILE
 check() { # VALUES
   local manifests=$work/manifests.yaml folder file
   helm lint --quiet --strict --values "$1" "$chart"
-  helm template gjallarhorn "$chart" --namespace gjallarhorn --values "$1" >"$manifests"
+  helm template gjallarhorn "$chart" --namespace gjallarhorn --values "$1" "${tools_of_git[@]}" >"$manifests"
   "$tools/python/bin/python" deploy/helm/validate.py "$tools/crds" 1.31 1.32 1.33 1.34 1.35 <"$manifests"
   deploy/helm/validate-addon.sh <"$manifests"
   folder=$(mktemp -d -p "$work")
@@ -73,10 +75,9 @@ for values in "$chart"/ci/*.yaml "$outside"; do
 done
 refused 'privilegd is not allowed' --set exporter.privilegd=true
 refused 'monitoring.namespace' --set 'monitoring.namespace=My Stack'
-refused 'router.nodePort needs router.tokenSecret' --set router.nodePort=30193
-refused 'router.config.external_url needs router.tokenSecret' --set router.config.external_url=http://pi.lan
-refused 'router.standby.nodePort needs' --set router.standby.enabled=true,router.standby.nodePort=30194
-refused 'router.standby.config.external_url needs' --set router.standby.enabled=true,router.standby.config.external_url=http://pi.lan
+for values in nodePort=30193 config.external_url=http://pi.lan standby.enabled=true,router.standby.nodePort=30194; do
+  refused 'router.login=false needs router.tokenSecret' --set "router.login=false,router.$values"
+done
 refused 'networkPolicy.enabled=false needs router.tokenSecret' --set networkPolicy.enabled=false
 router --set 'router.config.external_url=http://pi.lan,router.config.endpoint.bearer_token_files={/etc/gjallarhorn/secrets/own/token}'
 has secrets/own/token "a token in the router's own configuration is lost"
@@ -113,6 +114,7 @@ router --set router.standby.enabled=true,router.tokenSecret=token --set router.c
 router --set monitoring.namespace=stack
 has 'prometheus: http://prometheus-operated.stack:9090' "the router does not know Prometheus"
 has 'http://alertmanager-operated.stack:9093' "the router does not know Alertmanager"
+has 'watchdog_after: 10m' "a Watchdog alert that neither way brings does not ring"
 router --set monitoring.namespace=stack,router.config.prometheus=http://mine:9090
 lacks prometheus-operated "the URL of the user does not win"
 render --show-only templates/networkpolicy.yaml --set monitoring.namespace=stack
@@ -138,12 +140,29 @@ render --set router.standby.enabled=true,monitoring.enabled=false
 has 'replace-stuck-pods, release-name-gjallarhorn-router, release-name-gjallarhorn-router-standby]' "nothing repairs both routers"
 
 for file in deploy/gitops/*.yaml; do
-  [ "$(wc -l <"$file")" -le 30 ] || fail "$file has more than 30 lines"
+  [ "$(wc -l <"$file")" -le 35 ] || fail "$file has more than 35 lines"
   "$tools/python/bin/python" deploy/helm/validate.py "$tools/crds" 1.32 <"$file"
   sed -En '/^ *values(Object)?:/,$p' "$file" | tail -n +2 >"$work/values.yaml"
-  router --values "$work/values.yaml"
+  [[ $file != */argo-cd.yaml ]] || refused 'cannot see whether Prometheus has a volume' --values "$work/values.yaml"
+  render --values "$work/values.yaml" --set monitoring.acceptMetricsLoss=true --namespace home
   has secrets/discord/url "$file does not name the webhook"
+  has 'alert: AppDown' "with $file, a dead app does not ring"
+  has 'kind: AlertmanagerConfig' "with $file, a dead router does not ring"
+  [ "$(grep -c '^ *namespace: home$' <<<"$out")" = 2 ] || fail "with $file, not just the two rules of RouterDown have the namespace"
 done
+render --set discordSecret=discord
+lacks AlertmanagerConfig "a stack with the Secret router-down tells twice of a dead router"
+for name in gjallarhorn-flux gjallarhorn-argo-cd; do lacks "$name" "a cluster without Flux and Argo CD gets $name"; done
+render "${tools_of_git[@]}"
+for name in gjallarhorn-flux gjallarhorn-argo-cd; do has "replacement: $name" "nothing scrapes $name"; done
+
+render --show-only templates/networkpolicy.yaml --set router.nodePort=30193
+[[ $out == *'{port: 19193}]'*from:*'{port: 19194}]' ]] || fail "a node port does not open just the port of the pages"
+router --set router.nodePort=30193
+has 'port: 19194, targetPort: pages, nodePort: 30193' "the node port does not lead to the pages"
+has 'port: 19193, targetPort: http}' "a stack without a token cannot send webhooks while the pages are open"
+router --set router.nodePort=30193,router.tokenSecret=token
+has 'port: 19193, targetPort: pages, nodePort: 30193' "a sender with the token is kept out by the NetworkPolicy"
 
 render --show-only templates/quorum.yaml
 has '/host/snap, readOnly: true, mountPropagation: HostToContainer' "the pod does not see a refreshed snap"

@@ -3,4 +3,6 @@
 # shellcheck source=scripts/lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/../../scripts/lib.sh"
 tools=$(tests/rig/peers/manifests.sh)
-"$tools/python/bin/python" deploy/helm/validate.py "$tools/addon" 1.32
+# The copy of the addon's definitions lacks that of AlertmanagerConfig.
+awk -v RS='---\n' '!/\nkind: AlertmanagerConfig\n/ { printf "---\n%s", $0 }' |
+  "$tools/python/bin/python" deploy/helm/validate.py "$tools/addon" 1.32

@@ -176,8 +176,10 @@ groups:
         unless on (alertname, severity, alert_id, alert_subject) gjallarhorn:current
       )
       or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}[1ms]) * on (alertname, severity, alert_key) group_left (alert_id) topk by (alertname, severity, alert_key) (1, gjallarhorn:current ^ 0)
-      # A new alert. It has the labels of node_exporter if that sees the fault too. If its id is in use, it gets another.
-      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}[1ms]) and on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
+      # A new alert. It has the labels of a node_exporter that sees the fault too, unless that is named by its address. If its id is in
+      # use, it gets another.
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}[1ms]) and on (job, instance) node_uname_info{instance!~"(?:[0-9.]+|\\[.*\\]):\\d+"} unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}[1ms]) unless on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
       or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
       or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
       or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house",alertname=~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent",alert_state=~"open|clearing|unproven"}[1ms])
@@ -679,8 +681,10 @@ groups:
         unless on (alertname, severity, alert_id, alert_subject) gjallarhorn:current
       )
       or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}[1ms]) * on (alertname, severity, alert_key) group_left (alert_id) topk by (alertname, severity, alert_key) (1, gjallarhorn:current ^ 0)
-      # A new alert. It has the labels of node_exporter if that sees the fault too. If its id is in use, it gets another.
-      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}[1ms]) and on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
+      # A new alert. It has the labels of a node_exporter that sees the fault too, unless that is named by its address. If its id is in
+      # use, it gets another.
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}[1ms]) and on (job, instance) node_uname_info{instance!~"(?:[0-9.]+|\\[.*\\]):\\d+"} unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}[1ms]) unless on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
       or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
       or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
       or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house",alertname!~"MainsLost|UpsBatteryLow|UpsNotProtecting|UpsSilent",alert_state=~"open|clearing|unproven"}[1ms])

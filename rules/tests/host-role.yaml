@@ -58,7 +58,19 @@ tests:
     promql_expr_test:
       - {eval_time: 25m, expr: 'count by (alert_state) (gjallarhorn:alert:state{alertname="HostDiskFull"})', exp_samples: [{labels: '{alert_state="fault"}', value: 1}]}
       - {eval_time: 31m, expr: 'count by (alert_state) (gjallarhorn:alert:state{alertname="HostDiskFull"})', exp_samples: [{labels: '{alert_state="healthy"}', value: 1}]}
-      - {eval_time: 30m, expr: 'count by (job) (count_over_time(ALERTS{alertname="HostDiskFull"}[1h]))', exp_samples: [{labels: '{job="node"}', value: 1}]}
+      - {eval_time: 30m, expr: 'count by (job) (count_over_time(ALERTS{alertname="HostDiskFull"}[1h]))', exp_samples: [{labels: '{job="gjallarhorn-exporter"}', value: 1}]}
+
+  - name: an alert of a node_exporter that is named by its address keeps its labels when the host role comes
+    interval: 1m
+    input_series:
+      - {series: 'host_name_info{job="gjallarhorn-exporter",instance="pi-2",nodename="pi-2"}', values: _x15 1x30}
+      - {series: 'host_filesystem_size_bytes{job="gjallarhorn-exporter",instance="pi-2",device="/dev/sda2",fstype="ext4",mountpoint="/"}', values: _x15 3e10x30}
+      - {series: 'host_filesystem_avail_bytes{job="gjallarhorn-exporter",instance="pi-2",device="/dev/sda2",fstype="ext4",mountpoint="/"}', values: _x15 1e9x30}
+      - {series: 'node_uname_info{job="node",instance="10.0.0.5:9100",nodename="pi-2"}', values: 1x45}
+      - {series: 'node_filesystem_size_bytes{job="node",instance="10.0.0.5:9100",device="/dev/sda2",fstype="ext4",mountpoint="/"}', values: 3e10x45}
+      - {series: 'node_filesystem_avail_bytes{job="node",instance="10.0.0.5:9100",device="/dev/sda2",fstype="ext4",mountpoint="/"}', values: 1e9x45}
+    promql_expr_test:
+      - {eval_time: 40m, expr: 'count by (job) (count_over_time(ALERTS{alertname="HostDiskFull"}[1h]))', exp_samples: [{labels: '{job="node"}', value: 1}]}
 
   - name: node_exporter is installed while the alert fires, and the host role dies
     interval: 1m
@@ -133,7 +145,7 @@ tests:
               summary: "odin: RAID md0 lacks 1 disk, the next fault may destroy it. See cat /proc/mdstat"
               over: "odin: RAID md0, missing disk alert cleared"
               action: "See which member is missing: `cat /proc/mdstat`. Unless a recovery runs, check your backup, and add the disk as the runbook says."
-              description: "The array still works, so nothing else shows that a disk has failed."
+              description: "As long as the array works, nothing else shows that a disk has failed."
               runbook_url: "/runbooks/HostRaidDegraded"
               condition: "host_raid_missing_members > 0"
               evidence: "fault 360 360 HostRaidDegraded/warning/e/odin/md0\ninterval 60"

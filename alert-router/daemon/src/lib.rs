@@ -14,6 +14,7 @@
 pub mod accept;
 pub mod access;
 pub mod api;
+pub mod blind_spots;
 pub mod catalogue;
 pub mod clock;
 pub mod config;

@@ -12,11 +12,13 @@ use gjallarhorn_service::lock;
 use tokio::sync::{mpsc, oneshot, watch};
 use tokio::time::Instant;
 
+use crate::api::alertmanager::Answer;
 use crate::clock::Clock;
 use crate::endpoint::arrivals::{Arrivals, Report};
+use crate::installation::fetches_alerts;
 use crate::journal::load::StoredRateLimit;
 use crate::metrics::Metrics;
-use crate::names::is_name;
+use crate::names::{DEFAULT_SENDER, is_name};
 use crate::targets::preview::messages::Messages;
 
 /// How old the last question to the partner may be when a notification is sent. A router that was
@@ -170,6 +172,22 @@ impl Shared {
             tokio::time::sleep(Duration::from_millis(1)).await;
         };
         let _ = tokio::time::timeout(COMPARISON_WAIT, compared).await;
+    }
+
+    /// Whether the router fetches this project's alerts now, because they do not come by webhook.
+    pub(crate) fn is_fetching(&self) -> bool {
+        fetches_alerts()
+            && self
+                .engine()
+                .needs_fetching(DEFAULT_SENDER, self.clock.now())
+    }
+
+    /// Makes an answer of Alertmanager show the alerts as they get to this router.
+    pub fn regroup(&self, answer: &mut Answer) {
+        if self.is_fetching() {
+            answer.regroup_ours(self.engine().policy().is_pair());
+        }
+        answer.follow_moves(&self.engine());
     }
 
     /// What is seen of the partner.

@@ -510,6 +510,24 @@ impl Engine {
             .copied()
     }
 
+    /// Whether this project's Watchdog alert has ever arrived from a sender.
+    pub fn knows_our_watchdog(&self, sender: &str) -> bool {
+        let sender = self.state.senders.get(sender);
+        sender.is_some_and(|sender| sender.our_watchdog_at().is_some())
+    }
+
+    /// Whether this project's alerts have to be fetched from a sender, because its Watchdog alert
+    /// does not come by webhook every few minutes.
+    pub fn needs_fetching(&self, sender: &str, now: Timestamp) -> bool {
+        let sender = self.state.senders.get(sender);
+        sender.is_none_or(|sender| sender.needs_fetching(self.state.started_at, now))
+    }
+
+    /// Whether [`Event::FirstMessage`] has last said that the message is still to be sent.
+    pub fn owes_first_message(&self) -> bool {
+        self.state.owes_first_message
+    }
+
     /// Whether a critical alert fires that was given up, and that no target has accepted.
     pub fn has_refused_alert(&self) -> bool {
         let mut groups = self.state.groups.values();

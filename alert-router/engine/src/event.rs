@@ -208,6 +208,11 @@ pub enum Event {
         /// The day of the report.
         day: String,
     },
+    /// A new installation has to say what it watches, or has done so.
+    FirstMessage {
+        /// Whether that message is still to be sent.
+        is_owed: bool,
+    },
     /// A request that is no notification has ended with [`Outcome::Gone`]. This stops the target.
     TargetGone {
         /// The target.
@@ -264,6 +269,7 @@ impl Event {
             Self::ReadsReactions { .. } => "reads-reactions",
             Self::Reacted { .. } => "reacted",
             Self::WeeklyReportSent { .. } => "weekly-report-sent",
+            Self::FirstMessage { .. } => "first-message",
             Self::TargetGone { .. } => "target-gone",
             Self::FaultSeen { .. } => "fault-seen",
             Self::WasAway { .. } => "was-away",

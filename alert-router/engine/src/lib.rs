@@ -129,7 +129,7 @@ mod time;
 mod traits;
 pub mod webhook;
 
-pub use chain::{ChainBreak, is_our_watchdog};
+pub use chain::{ChainBreak, is_our_alert, is_our_watchdog};
 pub use checkpoint::{CHECKPOINT_VERSION, RestoreError, Snapshot};
 pub use commands::Commands;
 pub use decision::{Decision, DecisionKind};

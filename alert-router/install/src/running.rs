@@ -8,7 +8,6 @@ use gjallarhorn_daemon::config::source::Content;
 use gjallarhorn_daemon::config::{Config, last_good};
 use gjallarhorn_daemon::control::overview::{self, Overview};
 use gjallarhorn_daemon::control::running::{PATH, Running};
-use gjallarhorn_daemon::installation::COMMANDS;
 use gjallarhorn_service::runtime;
 use gjallarhorn_service::secret::environment;
 use nix::sys::signal::{Signal, kill};
@@ -38,23 +37,23 @@ pub enum Verdict {
 }
 
 impl Verdict {
-    /// Why the file says nothing about the alerts that the running router gets.
+    /// Why the file says nothing about the alerts that the running router gets. It names the
+    /// commands of the packages.
     pub fn mistake(self) -> Option<String> {
         let what = match self {
             Verdict::Other => "the running router has another configuration than the file",
             Verdict::Damaged => {
-                let command = COMMANDS.replace("sudo gjallarhorn-router check");
-                return Some(format!(
-                    "the file has lost its last target, or its route for critical alerts. Run: {command}"
-                ));
+                let what = "the file has lost its last target, or its route for critical alerts";
+                return Some(format!("{what}. Run: sudo gjallarhorn-router check"));
             }
             Verdict::Incomplete => {
                 "the running router has refused the file, or could not read one of its secrets or certificates"
             }
             Verdict::Same | Verdict::Unknown => return None,
         };
-        let advice = COMMANDS.replace("Apply the file: sudo systemctl reload gjallarhorn-router");
-        Some(format!("{what}. {advice}"))
+        Some(format!(
+            "{what}. Apply the file: sudo systemctl reload gjallarhorn-router"
+        ))
     }
 }
 

@@ -44,7 +44,10 @@ pub fn run(options: &Options, targets: &[String]) -> ExitCode {
     // The tests are sent as the file says, and alerts as the running router was told.
     let verdict = running::compare(options);
     if let Some(mistake) = verdict.mistake() {
-        print(&format!("Nothing was sent: {mistake}\n"));
+        print(&format!(
+            "Nothing was sent: {}\n",
+            COMMANDS.replace(&mistake)
+        ));
         return FAILED.into();
     }
     let sent = runtime::block_on(async { send_tests(&config, targets).await });

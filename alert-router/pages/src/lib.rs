@@ -1,4 +1,4 @@
-//! What the router shows to a person: its HTML pages, the graphs of alerts, and the weekly report.
+//! What the router shows to a person: its HTML pages, the graphs of alerts, and its reports.
 //!
 //! Start at `site.rs`, which lists every route. A page is a module and the askama template beside
 //! it: `status` is `/`, and `wall`, `alert`, `history`, `runbooks`, `preview` and `login` are named
@@ -14,6 +14,7 @@
 
 mod alert;
 mod facts;
+mod first_message;
 mod frame;
 pub mod graph;
 mod history;

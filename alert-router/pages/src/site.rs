@@ -1,4 +1,4 @@
-//! Joins the pages to the daemon: every route, the graphs of messages, and the weekly report.
+//! Joins the pages to the daemon: every route, the graphs of messages, and the reports.
 
 use std::sync::Arc;
 
@@ -19,7 +19,7 @@ use crate::mute::actions::Actions;
 use crate::mute::unsilence::Unsilence;
 use crate::mute::{close, maintenance, maintenance_command};
 use crate::wall::prometheus::Prometheus;
-use crate::{Controls, history, preview, runbooks, status, wall, weekly};
+use crate::{Controls, first_message, history, preview, runbooks, status, wall, weekly};
 
 /// The pages for a configuration.
 ///
@@ -61,6 +61,7 @@ impl Pages for AllPages {
             mail: daemon.config.mail.clone(),
             credentials: daemon.credentials.clone(),
         };
+        first_message::start(&daemon, reporter.clone(), tasks);
         tasks.spawn(reporter.run());
 
         let routes = self.routes(&daemon, &controls, &mutes);

@@ -106,8 +106,10 @@ after:
         unless on (alertname, severity, alert_id, alert_subject) ${any_current}
       )
       or ignoring (alert_id) ${found} * on ${key} group_left (alert_id) topk by ${key} (1, ${any_current} ^ 0)
-      # A new alert. It has the labels of node_exporter if that sees the fault too. If its id is in use, it gets another.
-      or on ${key} topk by ${key} (1, ${found} and on (job, instance) node_uname_info unless on ${alert} ${any_current})
+      # A new alert. It has the labels of a node_exporter that sees the fault too, unless that is named by its address. If its id is in
+      # use, it gets another.
+      or on ${key} topk by ${key} (1, ${found} and on (job, instance) node_uname_info{instance!~"${address}"} unless on ${alert} ${any_current})
+      or on ${key} topk by ${key} (1, ${found} unless on (job, instance) node_uname_info unless on ${alert} ${any_current})
       or on ${key} topk by ${key} (1, ${found} unless on ${alert} ${any_current})
       or on ${key} label_join(topk by ${key} (1, ${found}), "alert_id", "/", "alert_id", "alert_subject")
       or on ${alert} last_over_time(gjallarhorn:check{${group},alert_state=~"open|clearing|unproven"}[1ms])

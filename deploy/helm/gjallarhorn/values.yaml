@@ -1,6 +1,9 @@
 # The only value that is needed: a Secret with the URL of a Discord webhook in the key `url`.
 #   kubectl create secret generic discord --from-literal=url=https://discord.com/api/webhooks/…
 discordSecret: ""
+# A second key of that Secret, whose value is the same URL with /slack at its end. Alertmanager then tells you when the router is down.
+# Leave it empty if your Alertmanager has the Secret `router-down`.
+discordSlackKey: ""
 
 image:
   # `make push` writes its registry here. In the sources it is the name of the images of `make images`, to import on a node.
@@ -96,7 +99,7 @@ backup:
     resources:
       requests: {cpu: 100m, memory: 256Mi}
 
-# Receives alerts from Alertmanager and sends them to Discord, mail, ntfy, Slack and Telegram.
+# Gets alerts from Alertmanager and sends them to Discord, mail, ntfy, Slack and Telegram.
 router:
   enabled: true
   # Yours, such as Europe/Berlin. With it, warnings wait from 22:00 to 07:00. Without it, they ring at night too, and times are in UTC.
@@ -106,14 +109,14 @@ router:
   # Secrets that the configuration needs. Each is mounted at /etc/gjallarhorn/secrets/NAME.
   secrets: []
   # A Secret with the bearer token that Alertmanager sends, in the key `token`. Without it, the router accepts webhooks from the
-  # namespaces in `networkPolicy.namespaces` without authentication. `nodePort`, an `external_url` and `networkPolicy.enabled: false` need
-  # it. Give Alertmanager the token first: docs/kubernetes.md#the-token in the sources
+  # namespaces in `networkPolicy.namespaces` without authentication. Scripts outside the cluster and `networkPolicy.enabled: false`
+  # need it. If Alertmanager sends webhooks, give it the token first: docs/kubernetes.md#the-token in the sources
   tokenSecret: ""
   # Only a browser that has logged in can start a maintenance or close an alert, and scripts need the token. It needs no Secret:
   # `gjallarhorn-router login` in the pod prints a code. false: everybody who reaches the router may do this.
   login: true
   # A port of every node (30000 to 32767) on which your network reaches the router's pages, such as /wall. 0: only inside the cluster.
-  # Needs `tokenSecret`.
+  # Messages then get buttons, which lead to the router's node unless `config` has an `external_url`.
   nodePort: 0
   # Kubernetes refuses to change these after the installation.
   storage:
@@ -153,6 +156,14 @@ monitoring:
   detect: true
   # false: the cluster's Prometheus does not scrape the programs, because another one does: docs/monitoring-host-and-cluster.md in the sources
   podMonitors: true
+  # Operators before 0.87 replace the pod of Prometheus when our rules come. Without a volume, it then loses its metrics. Empty: a first
+  # installation is refused if Helm sees that. false: also if Helm cannot see it, as with Argo CD. true: never.
+  acceptMetricsLoss: ""
+  # The metrics by which a failed commit rings: a PodMonitor for Argo CD, and a kube-state-metrics of its own for Flux. Each is made only if
+  # the cluster has that tool. Turn it off if Prometheus has `argocd_app_info` or `gotk_resource_info` already.
+  gitops:
+    enabled: true
+    image: registry.k8s.io/kube-state-metrics/kube-state-metrics:v2.17.0
   interval: 15s
   rules:
     enabled: true

@@ -101,6 +101,7 @@ mod tests {
             uri,
             headers: Default::default(),
             peer,
+            port: 19134,
         };
         clients
             .admit(&head, &["10.0.9.9:19134".parse().unwrap()])

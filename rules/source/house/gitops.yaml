@@ -1,7 +1,7 @@
 # Flux, Argo CD and Sealed Secrets: what is in Git is not in the cluster.
 #
 # Flux' own controllers no longer say whether an object is ready. Either flux-operator does (`flux_resource_info`), or kube-state-metrics with
-# the configuration in deploy/cluster/parts/monitoring/release.yaml (`gotk_resource_info`).
+# the configuration in deploy/helm/gjallarhorn/files/flux-metrics.yaml (`gotk_resource_info`).
 groups:
   - name: gjallarhorn-house-gitops
     terms:

@@ -28,6 +28,7 @@ KINDS = [
     ("cert-manager.io", "v1", "ClusterIssuer", "clusterissuers", "Cluster"),
     ("helm.toolkit.fluxcd.io", "v2", "HelmRelease", "helmreleases", "Namespaced"),
     ("kustomize.toolkit.fluxcd.io", "v1", "Kustomization", "kustomizations", "Namespaced"),
+    ("monitoring.coreos.com", "v1alpha1", "AlertmanagerConfig", "alertmanagerconfigs", "Namespaced"),
     ("monitoring.coreos.com", "v1", "PodMonitor", "podmonitors", "Namespaced"),
     ("monitoring.coreos.com", "v1", "PrometheusRule", "prometheusrules", "Namespaced"),
     ("monitoring.coreos.com", "v1", "ServiceMonitor", "servicemonitors", "Namespaced"),

@@ -22,6 +22,7 @@ mod cures;
 mod dashboards;
 mod defaults;
 mod failing_target;
+mod fetching;
 mod first_steps;
 mod fortnight;
 mod gaps;

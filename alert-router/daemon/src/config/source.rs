@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use gjallarhorn_service::config::{ConfigError, config_file, load, load_with_text};
 
 use crate::config::{Config, complaints, warnings};
+use crate::installation::CHART;
 
 /// The configuration file that is read when none is named.
 pub const DEFAULT_FILE: &str = "/etc/gjallarhorn/router.yaml";
@@ -100,13 +101,18 @@ impl Source {
         Some(text)
     }
 
-    /// The content of the file, with the flags above it.
+    /// The content of the file, with the flags above it, and what the chart adds.
     pub(super) fn with_flags(&self, mut config: Config, text: String) -> Content {
         if !self.overrides.listen.is_empty() {
             config.listen.clone_from(&self.overrides.listen);
         }
         if let Some(directory) = &self.overrides.state_dir {
             config.state_dir.clone_from(directory);
+        }
+        if let Some(chart) = &*CHART {
+            let pages = chart.pages_port.map(|port| format!(":{port}"));
+            config.listen.extend(pages);
+            config.external_url = config.external_url.or_else(|| chart.external_url());
         }
         Content {
             config,

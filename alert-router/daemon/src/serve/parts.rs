@@ -21,6 +21,7 @@ use crate::control::running::Running;
 use crate::endpoint::auth::Authentication;
 use crate::endpoint::{self, DeliveryIds, WebhookEndpoint};
 use crate::event_loop::EventSender;
+use crate::installation::CHART;
 use crate::ledger::reader::LedgerReader;
 use crate::ledger::{self, LedgerError};
 use crate::secrets::Secrets;
@@ -28,7 +29,9 @@ use crate::shared::Shared;
 use crate::targets::discord;
 use crate::targets::discord::transport::Webhook;
 use crate::watch::compare::{self, Comparison};
-use crate::watch::{absence, chain, heartbeat, own_disk, reactions, scrapes, secrets, time_zone};
+use crate::watch::{
+    absence, chain, fetch, heartbeat, own_disk, reactions, scrapes, secrets, time_zone,
+};
 use crate::worker::{Draw, Workers};
 use crate::{api, metrics, partner};
 
@@ -202,6 +205,7 @@ async fn watch(
     endpoint::refusals::start(endpoint.clone(), &mut tasks);
 
     if let Some(alertmanagers) = alertmanagers.clone() {
+        fetch::start(alertmanagers.clone(), endpoint.clone(), &mut tasks);
         compare::start(alertmanagers, comparison, endpoint.clone(), &mut tasks);
     }
     for webhook in &daemon.webhooks {
@@ -256,11 +260,30 @@ fn site(daemon: &Daemon<'_>, endpoint: Arc<WebhookEndpoint>, running: Running) -
         .route(running.route(access))
         .route(ledger.route("/v1/ledger", since, |json| Answer::json(200, json)));
 
+    let pages_port = CHART.as_ref().and_then(|chart| chart.pages_port);
+    let site = match pages_port {
+        Some(port) if !daemon.config.endpoint.has_secret() => {
+            site.guard(move |head| only_pages(port, head))
+        }
+        _ => site,
+    };
+
     if access.needs_login {
         site.reload_guard(access.guard())
     } else {
         site
     }
+}
+
+/// Refuses all but the pages on this port. Without a token, everybody who reaches the other routes
+/// could send the end of an alert.
+fn only_pages(port: u16, head: &Head) -> Result<(), Answer> {
+    let path = head.path();
+    if head.port == port && (path.starts_with("/v1/") || path == "/-/reload") {
+        let reason = "this port has only the pages, until the chart has router.tokenSecret\n";
+        return Err(Answer::text(404, reason));
+    }
+    Ok(())
 }
 
 /// `GET /v1/ledger?since=SEQ`: what happened, as JSON.

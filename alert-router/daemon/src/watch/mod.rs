@@ -4,6 +4,7 @@
 //! |---|---|
 //! | `chain` | Can alerts arrive, or is Prometheus or Alertmanager dead? |
 //! | `compare` | Does Alertmanager know of an end, an alert or a silence that no webhook told? |
+//! | `fetch` | Which of our alerts has an Alertmanager that sends no webhooks here? |
 //! | `scrapes` | Has another project's alert ended, or only lost its data? |
 //! | `reactions` | Has a person put 👀 or 🔕 on a message in Discord? |
 //! | `own_disk` | Is the disk of the journal full, or read-only? |
@@ -17,6 +18,7 @@
 pub(crate) mod absence;
 pub(crate) mod chain;
 pub(crate) mod compare;
+pub(crate) mod fetch;
 pub mod heartbeat;
 pub mod own_disk;
 pub(crate) mod reactions;

@@ -226,7 +226,7 @@ impl GroupUpdate<'_, '_> {
         };
         let counts_changed = group.missing != missing;
         group.missing = missing;
-        merge::mark_absent(group, webhook);
+        merge::mark_absent(group, webhook, self.received.is_part);
         // Alertmanager sends no alert that is silenced.
         let is_sent = webhook
             .alerts

@@ -285,7 +285,7 @@ pub(super) fn effect(
 /// Marks the firing alerts that a webhook does not contain. They may be silenced or inhibited, so
 /// they have not ended. If the webhook is truncated, nothing is known about them. After a move, the
 /// alerts of a group may be in several groups of the sender.
-pub(super) fn mark_absent(group: &mut Group, webhook: &Webhook) {
+pub(super) fn mark_absent(group: &mut Group, webhook: &Webhook, is_part: bool) {
     let present: BTreeSet<&str> = webhook
         .alerts
         .iter()
@@ -302,7 +302,7 @@ pub(super) fn mark_absent(group: &mut Group, webhook: &Webhook) {
                 .group_labels
                 .iter()
                 .any(|(name, value)| alert.labels.get(name) != Some(value));
-        let complete = webhook.truncated_alerts == 0 && !is_elsewhere;
+        let complete = webhook.truncated_alerts == 0 && !is_elsewhere && !is_part;
         let is_present = present.contains(alert.key.fingerprint.as_str());
         alert.absent = !is_present && (complete || alert.absent);
     }

@@ -15,6 +15,7 @@
 //! What a person does is in `acknowledge`, `reaction` and `maintenance`.
 
 mod acknowledge;
+mod both_ways;
 mod changes;
 mod clock;
 mod configuration;
@@ -67,6 +68,8 @@ pub(crate) struct ReceivedWebhook<'a> {
     pub(crate) sender: &'a str,
     pub(crate) delivery: &'a DeliveryId,
     pub(crate) webhook: &'a Webhook,
+    /// It was not sent about this group, so it says nothing about the group's other alerts.
+    pub(crate) is_part: bool,
 }
 
 /// Applies an event; returns the decisions in the order in which they were made.
@@ -98,6 +101,7 @@ pub(crate) fn apply(
                     sender: source,
                     delivery,
                     webhook,
+                    is_part: false,
                 },
             );
         }
@@ -145,6 +149,7 @@ pub(crate) fn apply(
         Event::WeeklyReportSent { target, day } => {
             state.weekly_reports.insert(target.clone(), day.clone());
         }
+        Event::FirstMessage { is_owed } => state.owes_first_message = *is_owed,
         Event::TargetGone { target, reason } => state.stop_target(context, target, reason),
         Event::FaultSeen { part, fault } => state.report_fault(context, *part, fault.as_ref()),
         Event::WasAway { absence } => episode::record_absence(context, absence),

@@ -210,6 +210,7 @@ impl State {
             sender: OWN_SENDER,
             delivery: &DeliveryId::default(),
             webhook: &webhook,
+            is_part: false,
         };
         let alerts = Vec::from_iter(&webhook.alerts);
         let id = self.find_group(context, &received, &alerts);

@@ -7,12 +7,14 @@ use super::group_update::GroupUpdate;
 use super::merge::{self};
 use super::resolution::by_webhook::{Reader, Reading};
 use super::{Context, ReceivedWebhook};
+use crate::chain::is_our_watchdog;
 use crate::decision::DecisionKind;
 use crate::names::{AlertKey, GroupId, hash};
 use crate::policy::Policy;
 use crate::state::history::firing_id;
 use crate::state::tracked_alert::alert_key;
 use crate::state::{Group, OWN_SENDER, State};
+use crate::time::Timestamp;
 use crate::traits::AlertKind;
 use crate::webhook::evidence::Report;
 use crate::webhook::{Alert, Status, Webhook};
@@ -61,14 +63,17 @@ impl State {
         }
         self.end_sender_down(context, received.sender);
         self.record_receiver(received);
+        self.record_way(received, &firing, context.at);
         alerts.retain(|alert| {
             let name = alert.labels.get("alertname");
             !name.is_some_and(|name| AlertKind::ForNobody.includes(name))
         });
-        let has_dropped = self.drop_by_routes(context, received, &mut alerts);
+        let has_alerts = !alerts.is_empty();
+        self.merge_where_open(context, received, &mut alerts);
+        self.drop_by_routes(context, received, &mut alerts);
         if !alerts.is_empty() {
             self.split_among_groups(context, received, &alerts);
-        } else if watchdogs.is_empty() && !has_dropped {
+        } else if watchdogs.is_empty() && !has_alerts {
             context.log.record(
                 DecisionKind::Ignored,
                 "the webhook contains no alert for a person",
@@ -76,18 +81,18 @@ impl State {
         }
     }
 
-    /// Takes out the alerts that a route drops, and returns whether there were any. One that fired
-    /// before the route was written stays, so that its message ends properly.
+    /// Takes out the alerts that a route drops. One that fired before the route was written stays,
+    /// so that its message ends properly.
     fn drop_by_routes(
         &mut self,
         context: &mut Context<'_>,
         received: &ReceivedWebhook<'_>,
         alerts: &mut Vec<&Alert>,
-    ) -> bool {
+    ) {
         let policy = context.policy;
         if received.sender == OWN_SENDER || !alerts.iter().any(|alert| policy.drops(&alert.labels))
         {
-            return false;
+            return;
         }
         let id = self.find_group(context, received, alerts);
         let open = self.groups.get(&id).into_iter().flat_map(Group::firing);
@@ -108,7 +113,6 @@ impl State {
                 .group(&id)
                 .alerts(merge::keys(dropped.iter().copied()));
         }
-        !dropped.is_empty()
     }
 
     /// Merges the alerts of one group into it, apart from those that were resolved here already or
@@ -302,7 +306,12 @@ impl State {
 
     /// The known group that a webhook is about: the one with its group key, or one with the same
     /// labels and a common alert.
-    fn known_group(&self, sender: &str, webhook: &Webhook, alerts: &[&Alert]) -> Option<GroupId> {
+    pub(super) fn known_group(
+        &self,
+        sender: &str,
+        webhook: &Webhook,
+        alerts: &[&Alert],
+    ) -> Option<GroupId> {
         let id = group_id(sender, webhook);
         let by_key = self.group_or_alias(&id);
         if let Some((id, group)) = by_key
@@ -348,6 +357,22 @@ impl State {
         let is_sent = !received.webhook.group_key.starts_with(FROM_API);
         if is_sent && let Some(sender) = self.senders.get_mut(received.sender) {
             sender.record_receiver(&received.webhook.receiver);
+        }
+    }
+
+    /// Records whether alerts are fetched, or come by webhook.
+    fn record_way(&mut self, received: &ReceivedWebhook<'_>, watchdogs: &[&Alert], at: Timestamp) {
+        let Some(sender) = self.senders.get_mut(received.sender) else {
+            return;
+        };
+        let is_fetched = received.webhook.is_fetched();
+        if is_fetched {
+            sender.fetching.get_or_insert_default();
+        }
+        if let Some(fetching) = &mut sender.fetching
+            && watchdogs.iter().any(|alert| is_our_watchdog(alert))
+        {
+            fetching.record_watchdog(is_fetched, at);
         }
     }
 

@@ -13,6 +13,7 @@ mod behaviour;
 pub(crate) mod certainty;
 pub(crate) mod ended;
 mod episode;
+mod fetching;
 mod firing;
 pub(crate) mod group;
 pub(crate) mod group_parts;
@@ -93,6 +94,9 @@ pub(crate) struct State {
     /// The day for which each target last got the weekly report.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub(crate) weekly_reports: BTreeMap<TargetName, String>,
+    /// The message with which a new installation says what it watches has not been sent yet.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) owes_first_message: bool,
     #[serde(default, skip_serializing_if = "partner::PartnerState::is_empty")]
     pub(crate) partner: partner::PartnerState,
     #[serde(skip)]
@@ -135,6 +139,9 @@ pub(crate) struct SenderState {
     pub(crate) watchdog_alerts: Vec<watchdog::Watchdog>,
     #[serde(default, skip_serializing_if = "ended::EndedAlerts::is_empty")]
     pub(crate) ended: ended::EndedAlerts,
+    /// `None` if the router has never fetched its alerts.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) fetching: Option<fetching::Fetching>,
 }
 
 /// One timeout of a sender.

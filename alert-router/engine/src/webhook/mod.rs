@@ -58,6 +58,15 @@ pub struct Webhook {
     pub alerts: Vec<Alert>,
 }
 
+impl Webhook {
+    /// The beginning of the group key of alerts that the router has fetched from Alertmanager.
+    pub const FETCHED: &str = "api:fetched:";
+
+    pub(crate) fn is_fetched(&self) -> bool {
+        self.group_key.starts_with(Self::FETCHED)
+    }
+}
+
 /// One alert in a webhook.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Alert {

@@ -14,6 +14,7 @@ mod evidence;
 mod failing;
 mod failure_table;
 mod fallback;
+mod fetched;
 mod format_1;
 mod golden;
 mod gone;

@@ -121,7 +121,7 @@ impl House {
     }
 
     /// A Watchdog alert with lines about these alerts, whose faults were last seen at `START`.
-    fn watchdog(&self, evaluated: Timestamp, lines: &[(&str, &Alert)]) -> Alert {
+    pub(crate) fn watchdog(&self, evaluated: Timestamp, lines: &[(&str, &Alert)]) -> Alert {
         let now = evaluated.secs();
         let line = |(state, alert): &(&str, &Alert)| {
             format!("\n{state} {now} {} {}", START.secs(), alert.fingerprint)

@@ -3,15 +3,16 @@
 use std::path::Path;
 use std::process::ExitCode;
 
-use anyhow::Result;
+use anyhow::{Result, anyhow};
 use gjallarhorn_daemon::config::Config;
+use gjallarhorn_daemon::installation::{CHART, COMMANDS};
 use gjallarhorn_daemon::terminal::print;
 use gjallarhorn_release::Destination;
 use gjallarhorn_service::runtime;
 
 use crate::alerts::own::Own;
 use crate::alerts::remark::{Remark, Verdict};
-use crate::alerts::{self, Source, folder, list, prometheus, reload, review};
+use crate::alerts::{self, Source, chart, folder, list, prometheus, reload, review};
 use crate::flags::{AlertsOptions, AlertsVerb, Options};
 use crate::outcome::{FAILED, WRONG, complain, read_config, report};
 
@@ -19,6 +20,16 @@ use crate::outcome::{FAILED, WRONG, complain, read_config, report};
 pub fn run(options: &Options, flags: &AlertsOptions) -> ExitCode {
     if matches!(flags.verb, Some(AlertsVerb::Schema)) {
         return report(alerts::schema());
+    }
+    if CHART.is_some() && matches!(flags.verb, Some(AlertsVerb::Apply { .. })) {
+        complain(
+            anyhow!(
+                "Helm makes the rules of this installation. Change {}",
+                chart::VALUES
+            )
+            .as_ref(),
+        );
+        return WRONG.into();
     }
     let found = match &flags.settings {
         Some(file) => Source::read(file),
@@ -38,7 +49,12 @@ pub fn run(options: &Options, flags: &AlertsOptions) -> ExitCode {
                 apply(&source, own, folder, *force, url, &config).await
             }
             _ => {
-                print(&list::table(&source)?);
+                // A remark says so if Prometheus cannot be asked.
+                let loaded = match *CHART {
+                    Some(_) => chart::loaded_alerts(url, &config).await.ok(),
+                    None => None,
+                };
+                print(&list::table(&source, loaded.as_ref())?);
                 let own = Own::read(options.config.as_deref(), Path::new(alerts::FOLDER));
                 review::remarks(&source, &own, url, &config).await
             }
@@ -54,7 +70,7 @@ pub fn run(options: &Options, flags: &AlertsOptions) -> ExitCode {
             Verdict::NotChecked => "not checked",
             Verdict::NotInForce => "not in force",
         };
-        print(&format!("{head}: {text}\n"));
+        print(&format!("{head}: {}\n", COMMANDS.replace(text)));
     }
     if remarks
         .iter()

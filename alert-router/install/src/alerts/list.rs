@@ -4,20 +4,22 @@ use std::collections::BTreeSet;
 
 use anyhow::Result;
 use gjallarhorn_daemon::catalogue::catalogue;
+use gjallarhorn_daemon::installation::CHART;
 use gjallarhorn_rules::accepted::{Accepted, Entry};
 use gjallarhorn_rules::catalogue::Alert;
 use gjallarhorn_rules::settings::{Case, Scope};
 use gjallarhorn_service::config::Span;
 use gjallarhorn_service::text::columns;
 
+use super::chart::VALUES;
 use super::file::key_of;
 use super::source::{SETTINGS, Source};
 
-/// All alerts by rule file, with a row for each case.
+/// All alerts by rule file, with a row for each case. Those that are not `loaded` are marked.
 ///
 /// # Errors
 /// As [`catalogue`].
-pub(crate) fn table(source: &Source) -> Result<String> {
+pub(crate) fn table(source: &Source, loaded: Option<&BTreeSet<String>>) -> Result<String> {
     let alerts = &catalogue()?.alerts;
     let files: BTreeSet<(&str, &str)> = alerts
         .values()
@@ -31,6 +33,19 @@ pub(crate) fn table(source: &Source) -> Result<String> {
             .filter(|(_, alert)| (alert.set.as_str(), alert.file.as_str()) == place)
         {
             let cases = source.settings.cases(name, alert);
+            let is_on = cases.iter().any(|case| case.is_on);
+            if is_on && loaded.is_some_and(|loaded| !loaded.contains(name)) {
+                let (file, none) = (file_of(alert), String::new);
+                rows.push([
+                    name.clone(),
+                    file,
+                    "all".into(),
+                    "not loaded".into(),
+                    none(),
+                    none(),
+                ]);
+                continue;
+            }
             rows.extend(
                 cases
                     .iter()
@@ -47,8 +62,12 @@ pub(crate) fn table(source: &Source) -> Result<String> {
         .file
         .as_ref()
         .map_or_else(|| SETTINGS.to_owned(), |file| file.display().to_string());
+    let how = match *CHART {
+        Some(_) => format!("edit {VALUES}"),
+        None => format!("edit {file} and run `sudo gjallarhorn-router alerts apply`"),
+    };
     Ok(format!(
-        "{}\n* is your setting. To change one, edit {file} and run `sudo gjallarhorn-router alerts apply`.\n",
+        "{}\n* is your setting. To change one, {how}.\n",
         columns(&rows, "", usize::MAX)
     ))
 }

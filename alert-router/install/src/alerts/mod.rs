@@ -8,6 +8,7 @@
 //! `settings.rs`, and makes their rules in `custom.rs`. The Helm chart does the same in its
 //! templates.
 
+mod chart;
 pub mod command;
 mod file;
 mod folder;

@@ -8,7 +8,7 @@ use gjallarhorn_daemon::api::prometheus::query;
 use gjallarhorn_daemon::api::prometheus_pages::{Group, Rule, Rules};
 use gjallarhorn_daemon::api::{Api, command_limits};
 use gjallarhorn_daemon::config::Config;
-use gjallarhorn_engine::Labels;
+use gjallarhorn_engine::{Labels, is_our_alert};
 use gjallarhorn_rules::catalogue::Alert;
 use gjallarhorn_rules::custom::{SETTING, recorded_settings};
 use gjallarhorn_rules::plain::GROUP_PREFIX;
@@ -83,6 +83,13 @@ impl Loaded {
             }
             rules.any(|rule| rule.name != SETTING && is(&rule.labels, "alertname", alert))
         })
+    }
+
+    /// The names of this project's alerting rules.
+    pub(super) fn our_alerts(&self) -> BTreeSet<String> {
+        let rules = self.groups.iter().flat_map(|group| &group.rules);
+        let ours = rules.filter(|rule| is_our_alert(&rule.name, &rule.annotations));
+        ours.map(|rule| rule.name.clone()).collect()
     }
 
     /// Whether it has the plain rules in place of the default ones. They do not record their

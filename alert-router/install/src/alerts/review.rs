@@ -7,6 +7,7 @@ use anyhow::{Context, Result};
 use gjallarhorn_daemon::api::Api;
 use gjallarhorn_daemon::catalogue::catalogue;
 use gjallarhorn_daemon::config::Config;
+use gjallarhorn_daemon::installation::CHART;
 use gjallarhorn_rules::settings::{Case, Scope, Setting, Settings, names_host};
 
 use super::folder::{FOLDER, MARK, OWN_PREFIX, differences};
@@ -15,7 +16,7 @@ use super::own::Own;
 use super::prometheus::{Difference, Known, Loaded, Named, api_at};
 use super::remark::{Remark, Verdict};
 use super::source::Source;
-use super::{own_metrics, things, unwatched};
+use super::{chart, own_metrics, things, unwatched};
 
 const APPLY: &str = "Run `sudo gjallarhorn-router alerts apply`";
 
@@ -32,6 +33,10 @@ pub(crate) async fn remarks(
 ) -> Result<Vec<Remark>> {
     let (api, loaded) = match ask(url, config).await {
         Ok(both) => both,
+        Err(error) if CHART.is_some() => {
+            let what = format!("which rules Prometheus has: {error:#}");
+            return Ok(vec![Verdict::NotChecked.because(what)]);
+        }
         Err(error) => {
             let remarks = on_disk(source, &format!("{error:#}")).await?;
             return Ok([remarks, of_own(own, None)].concat());
@@ -75,6 +80,11 @@ fn of_own(own: &Own, loaded: Option<&Loaded>) -> Vec<Remark> {
 }
 
 async fn in_prometheus(source: &Source, api: &Api, loaded: &Loaded) -> Result<Vec<Remark>> {
+    if CHART.is_some() {
+        let verdict = chart::verdict(source, loaded)?.into_iter();
+        return Ok(verdict.chain(doubts(source, Some(api)).await?).collect());
+    }
+
     let records_settings = loaded.settings().next().is_some();
     let has_defaults_applied = loaded.are_applied() && !records_settings;
     if source.file.is_none() && !loaded.uses(Path::new(FOLDER)) && !has_defaults_applied {

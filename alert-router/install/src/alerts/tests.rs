@@ -297,6 +297,6 @@ fn the_list_calls_the_rules_for_other_exporters_by_their_key() {
         changes.contains("other_exporters rules: disks"),
         "{changes}"
     );
-    let table = list::table(&source).unwrap();
+    let table = list::table(&source, None).unwrap();
     assert!(table.contains(" other_exporters: disks "), "{table}");
 }

@@ -4,20 +4,22 @@ use std::collections::BTreeSet;
 
 use anyhow::{Context as _, Result};
 use gjallarhorn_daemon::api::{Api, alertmanager as api};
-use gjallarhorn_engine::Labels;
+use gjallarhorn_engine::{Labels, is_our_alert};
 use jiff::Timestamp;
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 
 use super::routes::{Route, Written};
 use super::server::{configuration, date};
-use super::shipped::{WATCHDOG, is_ours};
+use super::shipped::WATCHDOG;
 
 /// Its configuration and state.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Alertmanager {
     pub(super) route: Route,
     pub(super) receivers: Vec<Receiver>,
+    /// Those of them that notify a person without the router.
+    pub(super) notifying: api::Receivers,
     /// The Watchdog alerts that it has now, of all projects.
     pub(super) watchdogs: Vec<Alert>,
     /// `None` if its page `/metrics` cannot be read.
@@ -115,6 +117,10 @@ impl Alert {
             .collect()
     }
 
+    pub(super) fn is_silenced(&self) -> bool {
+        !self.status.silenced_by.is_empty()
+    }
+
     pub(super) fn is_suppressed(&self) -> bool {
         self.status.state == "suppressed"
     }
@@ -125,7 +131,7 @@ impl Alertmanager {
     pub(super) fn own_watchdogs(&self) -> impl Iterator<Item = &Alert> {
         self.watchdogs
             .iter()
-            .filter(|alert| is_ours(WATCHDOG, &alert.annotations))
+            .filter(|alert| is_our_alert(WATCHDOG, &alert.annotations))
     }
 
     /// The webhooks of these receivers.
@@ -154,6 +160,7 @@ pub(super) async fn ask(server: &Api) -> Result<Alertmanager> {
     Ok(Alertmanager {
         route: Route::new(&route, &Route::default()),
         receivers,
+        notifying: api::Receivers::of(&about.config.original),
         watchdogs: server.json(&api::named(WATCHDOG)).await?,
         figures: figures(server).await.ok(),
         silences: server.json(api::SILENCES).await.ok(),

@@ -4,10 +4,14 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use anyhow::Result;
+use gjallarhorn_daemon::api::alertmanager::Receivers;
+use gjallarhorn_daemon::api::prometheus::connect;
 use gjallarhorn_daemon::api::{Api, command_limits};
+use gjallarhorn_daemon::blind_spots::blind_spots;
 use gjallarhorn_daemon::config::Config;
 use gjallarhorn_daemon::config::source::DEFAULT_FILE;
 use gjallarhorn_daemon::endpoint::arrivals::{Report, SenderReport};
+use gjallarhorn_daemon::installation::CHART;
 use gjallarhorn_daemon::names::DEFAULT_SENDER;
 use gjallarhorn_daemon::secrets::Credentials;
 use gjallarhorn_daemon::terminal::print;
@@ -19,7 +23,7 @@ use super::alertmanager::{self, Alertmanager};
 use super::finding::{Finding, Kind, Tally, are_clean};
 use super::missing::{self, Sight};
 use super::server::address;
-use super::{prometheus, proof, rules, scrapes, unscraped};
+use super::{fetched, prometheus, proof, rules, scrapes, unscraped};
 use crate::flags::{CheckOptions, Options};
 use crate::stack::system::Unit;
 use crate::{local, running};
@@ -67,14 +71,17 @@ impl Chain<'_> {
         let target_labels = answers
             .map(prometheus::Prometheus::target_labels)
             .unwrap_or_default();
-        let mut lacking = Vec::new();
+        let foreign = answers
+            .map(|answers| rules::foreign_alerts(&answers.groups))
+            .unwrap_or_default();
+        let (mut lacking, mut receivers) = (Vec::new(), None);
         for url in urls {
             let topic = if urls.len() > 1 {
                 format!("alertmanager {}", shown(&address(url)))
             } else {
                 "alertmanager".into()
             };
-            match self.prove(url, &target_labels).await {
+            match self.prove(url, &target_labels, &foreign).await {
                 Ok((alertmanager, findings)) => {
                     lacking.extend(
                         alertmanager
@@ -84,12 +91,14 @@ impl Chain<'_> {
                             .then_some(url.as_str()),
                     );
                     tally.say(&topic, findings);
+                    tally.say(&topic, fetched::router_down(&alertmanager));
                     let is_split =
                         alertmanager.is_alone && urls.len() > 1 && self.config.partner.is_some();
                     tally.say(
                         &topic,
                         is_split.then(|| Finding::warning(format!("{topic} {NO_CLUSTER}"))),
                     );
+                    receivers = Some(alertmanager.notifying);
                 }
                 Err(error) => tally.say(&topic, [error.into()]),
             }
@@ -112,6 +121,7 @@ impl Chain<'_> {
                 )],
             },
         );
+        tally.say("chart", self.blind_spots(receivers.as_ref()).await);
         self.say_deliveries(tally).await;
         tally.say(
             "router",
@@ -125,6 +135,16 @@ impl Chain<'_> {
                 }],
             },
         );
+    }
+
+    /// What an installation by the chart does not watch.
+    async fn blind_spots(self, receivers: Option<&Receivers>) -> Vec<Finding> {
+        let Some(chart) = CHART.as_ref().filter(|chart| chart.fetches) else {
+            return Vec::new();
+        };
+        let prometheus = connect(self.config, self.credentials).ok().flatten();
+        let spots = blind_spots(chart, self.config, prometheus.as_ref(), receivers).await;
+        spots.into_iter().map(Finding::warning).collect()
     }
 
     /// A server may accept a login and no message, or a connection and no heartbeat. Only the
@@ -170,6 +190,7 @@ impl Chain<'_> {
         self,
         url: &str,
         target_labels: &BTreeSet<String>,
+        foreign: &BTreeSet<String>,
     ) -> Result<(Alertmanager, Vec<Finding>)> {
         let access = &self.config.alertmanager_access;
         let server = Api::new(url, access, self.credentials, command_limits())?;
@@ -184,7 +205,11 @@ impl Chain<'_> {
                 report: report.as_ref(),
                 target_labels,
             };
-            let proof::Verdict { findings, due_in } = proof::judge(sight);
+            let proof::Verdict { findings, due_in } = if fetched::applies(sight) {
+                fetched::judge(sight, foreign)?
+            } else {
+                proof::judge(sight)
+            };
             if due_in == 0 || ends.is_some_and(|ends| Instant::now() >= ends) {
                 return Ok((alertmanager, findings));
             }
@@ -214,6 +239,8 @@ impl Chain<'_> {
         let is_working = |sender: &SenderReport| {
             sender.refused.is_none() && sender.webhook_age_seconds.is_some_and(|age| age <= LATELY)
         };
+        let is_fetched =
+            |sender: &SenderReport| sender.fetched_age_seconds.is_some_and(|age| age <= LATELY);
         let refusals = missing::refusals(self.config, report, LATELY).into_iter();
         if report.senders.iter().any(is_working) {
             // Anybody can send a wrong token.
@@ -221,7 +248,7 @@ impl Chain<'_> {
                 kind: Kind::Warning,
                 ..finding
             }));
-        } else if !has_alertmanager {
+        } else if !has_alertmanager || report.senders.iter().any(is_fetched) {
             findings.extend(refusals);
         }
         findings

@@ -1,6 +1,7 @@
 //! What `check` has to say, and how it is printed.
 
 use anyhow::Result;
+use gjallarhorn_daemon::installation::{CHART, COMMANDS};
 use gjallarhorn_daemon::terminal::print;
 use gjallarhorn_daemon::text::{first_names, shown};
 
@@ -29,6 +30,8 @@ pub(super) struct Finding {
     pub(super) change: String,
     /// `what` and `change` for an installation that `setup` has made.
     pub(super) with_setup: Option<(String, String)>,
+    /// The same for an installation by the chart.
+    pub(super) with_chart: Option<(String, String)>,
 }
 
 impl Finding {
@@ -39,6 +42,7 @@ impl Finding {
             what: what.into(),
             change: change.into(),
             with_setup: None,
+            with_chart: None,
         }
     }
 
@@ -64,6 +68,32 @@ impl Finding {
             self.change = change;
         }
         self
+    }
+
+    /// Adds what to say in the chart's pod, where no file of Prometheus or Alertmanager is edited.
+    pub(super) fn in_chart(self, what: &str, advice: &str, lines: &str) -> Finding {
+        Finding {
+            with_chart: Some((format!("{what}. {advice}"), lines.to_owned())),
+            ..self
+        }
+    }
+
+    /// With the chart, the cause is an object that the operator does not select.
+    pub(super) fn unselected(self, what: &str) -> Finding {
+        let advice = "After an installation, wait two minutes. Otherwise give `monitoring.labels` \
+                      in the chart's values the labels that this shows:";
+        let selectors =
+            "kubectl get prometheus -A -o jsonpath='{..ruleSelector} {..podMonitorSelector}'";
+        self.in_chart(what, advice, selectors)
+    }
+
+    /// The same with the advice and the commands of the chart.
+    fn for_chart(self) -> Finding {
+        let (what, change) = self.with_chart.unwrap_or((self.what, self.change));
+        Finding {
+            kind: self.kind,
+            ..Finding::new(COMMANDS.replace(&what), COMMANDS.replace(&change))
+        }
     }
 
     pub(super) fn good(what: impl Into<String>) -> Finding {
@@ -142,6 +172,8 @@ impl Tally {
         for mut finding in findings {
             if self.is_set_up {
                 finding = finding.for_setup();
+            } else if CHART.is_some() {
+                finding = finding.for_chart();
             }
             self.failed += usize::from(finding.kind == Kind::Mistake);
             self.not_checked += usize::from(finding.kind == Kind::NotChecked);

@@ -100,7 +100,11 @@ pub(super) fn refusals(config: &Config, report: &Report, within: u64) -> Vec<Fin
             refused.count,
             rounded(refused.age_seconds)
         );
-        Finding::of_setup(&what, "", &format!("If that is Alertmanager, {change}"), "")
+        Finding::of_setup(&what, "", &format!("If that is Alertmanager, {change}"), "").in_chart(
+            &what,
+            "If that is Alertmanager, give it the token of `router.tokenSecret`: docs/kubernetes.md#the-token",
+            "",
+        )
     };
     report
         .refusals()
@@ -113,7 +117,11 @@ pub(super) fn refusals(config: &Config, report: &Report, within: u64) -> Vec<Fin
 pub(super) fn no_receiver(config: &Config, what: &str) -> Finding {
     let advice =
         "Put this into alertmanager.yml, in place of its `route` and `receivers`, and reload it:";
-    Finding::of_setup(what, "", advice, route_and_receiver(config))
+    Finding::of_setup(what, "", advice, route_and_receiver(config)).in_chart(
+        what,
+        "Give kube-prometheus-stack the route: docs/kubernetes.md#kube-prometheus-stack",
+        "",
+    )
 }
 
 /// Whether `HOST:PORT` has a port on which the router listens.

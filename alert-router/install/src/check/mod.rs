@@ -5,12 +5,14 @@
 //! is shown. What cannot be seen is called "not checked".
 //!
 //! `chain` follows an alert: `scrapes`, `unscraped` and `rules` judge Prometheus, `routes` and
-//! `routing` judge Alertmanager, and `proof` waits for the Watchdog alert. `files` and `services`
-//! judge this machine. Each returns a `finding` for each mistake.
+//! `routing` judge Alertmanager, and `proof` waits for the Watchdog alert. `fetched` takes the place
+//! of `proof` where the router fetches alerts. `files` and `services` judge this machine. Each
+//! returns a `finding` for each mistake.
 
 mod alert_settings;
 mod alertmanager;
 mod chain;
+mod fetched;
 mod files;
 mod finding;
 pub(crate) mod for_setup;

@@ -175,7 +175,11 @@ pub(super) fn sending(prometheus: &Prometheus, lacking: &[&str]) -> Vec<Finding>
             "whether `alert_relabel_configs` drops alerts, because it does not show its configuration",
         ),
     };
-    what.map(|what| Finding::of_setup(&what, "", "In prometheus.yml:", lines))
+    let in_stack = "Set `alertmanager.enabled: true` in the values of kube-prometheus-stack";
+    let unsent = |what: String| {
+        Finding::of_setup(&what, "", "In prometheus.yml:", lines).in_chart(&what, in_stack, "")
+    };
+    what.map(unsent)
         .into_iter()
         .chain(relabelled.map(Finding::not_checked))
         .collect()

@@ -240,7 +240,7 @@ fn proven_receivers<'a>(
     proven
 }
 
-fn has_ever_sent(sight: Sight<'_>, receiver: &str) -> bool {
+pub(super) fn has_ever_sent(sight: Sight<'_>, receiver: &str) -> bool {
     let Some(report) = sight.report else {
         return false;
     };
@@ -251,7 +251,7 @@ fn has_ever_sent(sight: Sight<'_>, receiver: &str) -> bool {
         .any(|one| one.name == receiver)
 }
 
-fn no_watchdog(alertmanager: &Alertmanager) -> Finding {
+pub(super) fn no_watchdog(alertmanager: &Alertmanager) -> Finding {
     let what = match alertmanager.watchdogs.is_empty() {
         true => "it has no alert `Watchdog`, which always fires",
         false => "its alert `Watchdog` is that of another project, and hides that ours is missing",

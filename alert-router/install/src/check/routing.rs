@@ -79,7 +79,7 @@ impl Alerts {
         }
     }
 
-    fn each(&self) -> impl Iterator<Item = (&'static str, Known<'_>)> {
+    pub(super) fn each(&self) -> impl Iterator<Item = (&'static str, Known<'_>)> {
         self.alerts.iter().map(|(name, labels)| {
             (
                 *name,

@@ -4,10 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use gjallarhorn_daemon::api::prometheus_pages::{Group, Rule};
 use gjallarhorn_daemon::text::shown;
+use gjallarhorn_engine::is_our_alert;
 use gjallarhorn_text::duration::exact;
 
 use super::finding::{Finding, names};
-use super::shipped::{ALERTS, Alert, WATCHDOG, has_evidence, is_ours};
+use super::shipped::{ALERTS, Alert, WATCHDOG, has_evidence};
 use crate::alerts::are_applied;
 
 /// The longest interval of scrapes and evaluations with which the rules work, in seconds.
@@ -16,7 +17,14 @@ pub(super) const LONGEST_INTERVAL: u64 = 120;
 const RULE_FILES: &str = "rule_files:\n  - /usr/share/gjallarhorn-exporter/rules/*.yaml";
 
 fn is_our_rule(rule: &Rule) -> bool {
-    is_ours(&rule.name, &rule.annotations)
+    is_our_alert(&rule.name, &rule.annotations)
+}
+
+/// The names of the alerts of other projects.
+pub(super) fn foreign_alerts(groups: &[Group]) -> BTreeSet<String> {
+    let rules = groups.iter().flat_map(|group| &group.rules);
+    let foreign = rules.filter(|rule| !rule.is_recording() && !is_our_rule(rule));
+    foreign.map(|rule| rule.name.clone()).collect()
 }
 
 /// Essential rules that are missing, and rules that are slow or fail.
@@ -75,7 +83,7 @@ fn missing(rules: &[&Rule], are_applied: bool) -> Option<Finding> {
          Otherwise put this into prometheus.yml, and reload it:",
         Vec::from_iter(files).join(", ")
     );
-    Some(Finding::of_setup(&what, "", &advice, RULE_FILES))
+    Some(Finding::of_setup(&what, "", &advice, RULE_FILES).unselected(&what))
 }
 
 fn slow(groups: &[Group]) -> Option<Finding> {

@@ -54,7 +54,7 @@ fn router(prometheus: &Prometheus) -> Option<Finding> {
         let what = "no gjallarhorn-router is scraped, so no alert reports when it is down";
         let advice = "Add this job to prometheus.yml, and reload it:";
         let lines = format!("scrape_configs:\n{}", scrape_job(ROUTER_JOB, 19193));
-        return Some(Finding::of_setup(what, "", advice, lines));
+        return Some(Finding::of_setup(what, "", advice, lines).unselected(what));
     }
     let down = routers.iter().find(|target| target.health == "down")?;
     let (url, error) = (shown(&address(&down.scrape_url)), shown(&down.last_error));
@@ -100,7 +100,7 @@ fn scraped(prometheus: &Prometheus) -> Vec<Finding> {
         let what = "no gjallarhorn-exporter is scraped, so nothing is monitored";
         let advice = "Run `setup HOST...`, or add this job to prometheus.yml, and reload it:";
         let lines = format!("scrape_configs:\n{}", scrape_job(JOB, 19134));
-        findings.push(Finding::of_setup(what, "HOST...", advice, lines));
+        findings.push(Finding::of_setup(what, "HOST...", advice, lines).unselected(what));
     }
     findings.extend(down(&ours));
     findings

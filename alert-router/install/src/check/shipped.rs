@@ -47,11 +47,3 @@ pub(super) fn data_labels() -> BTreeSet<String> {
 pub(super) fn has_evidence(annotations: &Labels) -> bool {
     annotations.contains_key("evidence")
 }
-
-/// Whether a rule or an alert is of any release of this project, and not only has the same name.
-pub(super) fn is_ours(name: &str, annotations: &Labels) -> bool {
-    has_evidence(annotations)
-        || annotations
-            .get("runbook_url")
-            .is_some_and(|url| url.contains(&format!("runbooks/{name}")))
-}

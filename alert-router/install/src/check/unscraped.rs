@@ -126,7 +126,7 @@ fn answering(found: &[Place]) -> Finding {
     hosts.dedup();
     let jobs: Vec<String> = found.iter().map(Place::job).collect();
     let advice = "Add this to `scrape_configs` in prometheus.yml, and reload it:";
-    Finding::of_setup(&what, &hosts.join(" "), advice, jobs.join("\n"))
+    Finding::of_setup(&what, &hosts.join(" "), advice, jobs.join("\n")).unselected(&what)
 }
 
 /// The members of a cluster whose own view is missing. It is only a warning, because the other
@@ -154,7 +154,11 @@ fn members(prometheus: &Prometheus, found: &[Place]) -> Option<Finding> {
         names(&nodes)
     );
     let hosts = Vec::from_iter(nodes).join(" ");
-    let finding = Finding::of_setup(&what, &hosts, "Add it to prometheus.yml", "");
+    let finding = Finding::of_setup(&what, &hosts, "Add it to prometheus.yml", "").in_chart(
+        &what,
+        "See `quorum.nodeSelector` in the chart's values",
+        "",
+    );
     Some(Finding {
         kind: Kind::Warning,
         ..finding

@@ -145,7 +145,7 @@ impl Mutes {
             let asked = timeout(DEADLINE, alertmanagers.with_silences()).await;
             let mut said = asked.ok().and_then(Result::ok);
             if let Some((answer, _)) = &mut said {
-                answer.follow_moves(&self.shared.engine());
+                self.shared.regroup(answer);
             }
             *last = Some((Instant::now(), said));
         }

@@ -57,16 +57,16 @@ fn is_heard(shared: &Shared, report: &Report, name: &str) -> bool {
     report.sender(name).is_some_and(|sender| {
         let is_watched = sender.watchdog_age_seconds.is_some()
             || shared.engine().policy().silent_after.contains_key(name);
-        sender
-            .webhook_age_seconds
-            .is_some_and(|age| is_watched || age < FRESH_SECONDS)
+        let age = sender.webhook_age_seconds.or(sender.fetched_age_seconds);
+        age.is_some_and(|age| is_watched || age < FRESH_SECONDS)
     })
 }
 
-/// Whether a sender has ever sent a webhook. The engine also lists one that is only expected.
+/// Whether anything of a sender has ever arrived. The engine also lists one that is only expected.
 fn has_sent(shared: &Shared, name: &str) -> bool {
     let engine = shared.engine();
     !engine.receivers(name).is_empty()
+        || engine.knows_our_watchdog(name)
         || !engine
             .policy()
             .expected_senders()

@@ -92,11 +92,8 @@ impl Unsilence {
         tracing::info!(id, "silence ended in Alertmanager");
 
         // Otherwise their messages and pages would say "silenced" until the next comparison.
-        let groups = {
-            let engine = self.controls.shared.engine();
-            answer.follow_moves(&engine);
-            groups_by_alert(&engine)
-        };
+        self.controls.shared.regroup(&mut answer);
+        let groups = groups_by_alert(&self.controls.shared.engine());
         let mut freed = BTreeSet::new();
         for alert in answer.alerts() {
             let mut holding = silences.iter().filter(|one| alert.is_silenced_by(&one.id));

@@ -35,6 +35,23 @@ pub(crate) struct Seen<'a> {
 }
 
 impl Overall {
+    /// The title with its reason.
+    pub(crate) fn sentence(&self) -> String {
+        match &self.reason {
+            Some(reason) => format!("{}: {reason}", self.title),
+            None => self.title.clone(),
+        }
+    }
+
+    /// The severity of the worst fault that is seen.
+    pub(crate) fn worst(&self) -> Option<Severity> {
+        match self.verdict {
+            Verdict::Critical => Some(Severity::Critical),
+            Verdict::Warning => Some(Severity::Warning),
+            Verdict::Unknown | Verdict::Healthy => None,
+        }
+    }
+
     /// The worst finding. Of several that are as bad, the first in this list says the most.
     pub(crate) fn of(seen: Seen<'_>) -> Overall {
         let findings = [

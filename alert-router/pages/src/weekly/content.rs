@@ -65,11 +65,6 @@ pub(super) async fn report(controls: &Controls, ledger: &LedgerReader, mutes: &M
     }
     let unwatched = shared.engine().unwatched(Timestamp(now.0 - WEEK_MS), now);
 
-    let worst = match overall.verdict {
-        Verdict::Critical => Some(Severity::Critical),
-        Verdict::Warning => Some(Severity::Warning),
-        Verdict::Unknown | Verdict::Healthy => None,
-    };
     let sees_all = gaps.is_empty()
         && overall.verdict != Verdict::Unknown
         && unwatched < LONG_GAP
@@ -86,15 +81,11 @@ pub(super) async fn report(controls: &Controls, ledger: &LedgerReader, mutes: &M
         line = format!("{line}, {} to look at", numbers.faults);
     }
     let is_proven = sees_all && in_prometheus.is_empty();
-    let verdict = match &overall.reason {
-        Some(reason) => format!("{}: {reason}", overall.title),
-        None => overall.title,
-    };
     let [from, to] = [now.0 - WEEK_MS, now.0].map(|at| formatted(at, "%-d %b"));
     let mut report = Report::new(
         &line,
-        &verdict,
-        worst,
+        &overall.sentence(),
+        overall.worst(),
         is_proven,
         &format!("{from} to {to}"),
     );

@@ -17,7 +17,7 @@ use gjallarhorn_daemon::targets::discord::transport::Webhook;
 use gjallarhorn_daemon::targets::mail::Mail;
 use gjallarhorn_daemon::targets::{delivered, stop_if_gone};
 use gjallarhorn_engine::event::Event;
-use gjallarhorn_engine::{TargetName, Timestamp};
+use gjallarhorn_engine::{Report, TargetName, Timestamp};
 use jiff::ToSpan as _;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
@@ -36,6 +36,7 @@ const LOOK: Duration = Duration::from_secs(3);
 const WAIT: Duration = Duration::from_secs(10 * 60);
 
 /// What the report is made of, and where it can go.
+#[derive(Clone)]
 pub(super) struct Reporter {
     pub(super) controls: Arc<Controls>,
     pub(super) ledger: Arc<LedgerReader>,
@@ -86,7 +87,8 @@ impl Reporter {
             if !shared.may_use(target) {
                 return Ok(());
             }
-            self.send(target).await?;
+            let report = content::report(&self.controls, &self.ledger, &self.mutes).await;
+            self.send(target, "weekly", &report).await?;
         }
         let sent = Event::WeeklyReportSent {
             target: target.clone(),
@@ -97,8 +99,13 @@ impl Reporter {
         Ok(())
     }
 
-    async fn send(&self, target: &TargetName) -> Result<()> {
-        let report = content::report(&self.controls, &self.ledger, &self.mutes).await;
+    /// Sends a report of some `kind` to a target of Discord or mail.
+    pub(super) async fn send(
+        &self,
+        target: &TargetName,
+        kind: &str,
+        report: &Report,
+    ) -> Result<()> {
         if let Some(webhook) = self
             .webhooks
             .iter()
@@ -113,7 +120,7 @@ impl Reporter {
             );
         }
         let mail = report.mail(format!(
-            "weekly-{target}-{}",
+            "{kind}-{target}-{}",
             self.controls.shared.clock.now().0
         ));
         self.mail

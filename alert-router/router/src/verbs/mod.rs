@@ -14,6 +14,7 @@ use std::process::ExitCode;
 use clap::FromArgMatches as _;
 use clap_complete::Shell;
 use gjallarhorn_daemon::config::Config;
+use gjallarhorn_daemon::installation::CHART;
 use gjallarhorn_daemon::terminal::print;
 use gjallarhorn_install::flags::Options;
 use gjallarhorn_install::outcome::report;
@@ -38,6 +39,8 @@ pub(crate) fn run_command(verb: Option<Command>, mut options: Options) -> ExitCo
     // with this flag.
     options.allow_unauthenticated |=
         !matches!(verb, Command::Serve | Command::Check(_) | Command::Setup(_));
+    // The chart has refused the values that would let others reach a router without a token.
+    options.allow_unauthenticated |= CHART.is_some() && matches!(verb, Command::Check(_));
     match verb {
         Command::Serve => serve::run(&options),
         Command::Setup(flags) => setup::run(&options, &flags),

@@ -10,6 +10,7 @@ use gjallarhorn_daemon::clock::Clock;
 use gjallarhorn_daemon::control::answers::{Answer, Length};
 use gjallarhorn_daemon::control::house::Verdict;
 use gjallarhorn_daemon::control::overview::{Host, Open, Overview, PATH};
+use gjallarhorn_daemon::installation::COMMANDS;
 use gjallarhorn_daemon::text::harmless;
 use gjallarhorn_daemon::time::ago;
 use gjallarhorn_install::flags::Options;
@@ -22,6 +23,7 @@ pub(super) fn run(options: &Options, is_json: bool) -> ExitCode {
         return WRONG.into();
     };
     let mistake = running::compare(options).mistake();
+    let mistake = mistake.map(|text| COMMANDS.replace(&text));
     let config = match mistake {
         Some(_) => running::last_config(options).unwrap_or(config),
         None => config,

@@ -1,7 +1,6 @@
 //! Serves the requests of one connection.
 
 use std::convert::Infallible;
-use std::net::SocketAddr;
 use std::pin::{Pin, pin};
 use std::sync::Arc;
 use std::task::{Context, Poll};
@@ -16,6 +15,7 @@ use tokio::io::{AsyncRead, AsyncWrite};
 use tokio::sync::watch;
 
 use super::dispatcher::Dispatcher;
+use super::request::Ends;
 use super::timeouts::{Phase, TimedIo, Waiting};
 
 /// Serves requests on `io` until one side closes the connection, or `ended` becomes true because
@@ -25,7 +25,7 @@ use super::timeouts::{Phase, TimedIo, Waiting};
 /// cannot fill the log. hyper sends an error response where that is possible.
 pub(super) async fn serve<I>(
     io: I,
-    peer: SocketAddr,
+    ends: Ends,
     phase: Phase,
     dispatcher: Arc<Dispatcher>,
     mut ended: watch::Receiver<bool>,
@@ -35,7 +35,7 @@ pub(super) async fn serve<I>(
     let io = TimedIo::new(io, phase.clone(), &dispatcher.limits);
     let builder = protocol(&dispatcher);
     let service =
-        service_fn(move |request| respond(Arc::clone(&dispatcher), phase.clone(), peer, request));
+        service_fn(move |request| respond(Arc::clone(&dispatcher), phase.clone(), ends, request));
     let mut connection = pin!(builder.serve_connection(TokioIo::new(io), service));
     let mut ending = pin!(ended.wait_for(|ended| *ended));
     tokio::select! {
@@ -62,11 +62,11 @@ fn protocol(dispatcher: &Dispatcher) -> http1::Builder {
 async fn respond(
     dispatcher: Arc<Dispatcher>,
     phase: Phase,
-    peer: SocketAddr,
+    ends: Ends,
     request: Request<Incoming>,
 ) -> Result<Response<AnswerBody>, Infallible> {
     phase.enter(Waiting::Nothing);
-    let response = dispatcher.answer(peer, request).await;
+    let response = dispatcher.answer(ends, request).await;
     Ok(response.map(|body| AnswerBody { body, phase }))
 }
 

@@ -1,6 +1,5 @@
 //! Finds the route of a request, checks its headers, reads its body and calls the handler.
 
-use std::net::SocketAddr;
 use std::time::Duration;
 
 use http_body_util::{BodyExt, Full, LengthLimitError, Limited};
@@ -10,7 +9,7 @@ use hyper::{Method, Response};
 use tokio::sync::SemaphorePermit;
 
 use super::connections::Connections;
-use super::request::{Answer, Head, Request};
+use super::request::{Answer, Ends, Head, Request};
 use super::site::{Guard, Prefix, Route, SHARES, Site};
 use super::timeouts::Limits;
 use super::web_config::Protection;
@@ -87,7 +86,7 @@ impl Dispatcher {
 
     pub(super) async fn answer(
         &self,
-        peer: SocketAddr,
+        ends: Ends,
         request: hyper::Request<Incoming>,
     ) -> Response<Full<Bytes>> {
         let (parts, body) = request.into_parts();
@@ -110,7 +109,8 @@ impl Dispatcher {
             method: parts.method,
             uri: stripped.unwrap_or(parts.uri),
             headers: parts.headers,
-            peer,
+            peer: ends.peer,
+            port: ends.port,
         };
         let outcome = match self.admitted(&head).await {
             Ok(route) => self.handle(route, head, body).await,

@@ -19,6 +19,15 @@ pub struct Head {
     pub headers: HeaderMap,
     /// The address of the client.
     pub peer: SocketAddr,
+    /// The port of this program to which the client has connected.
+    pub port: u16,
+}
+
+/// The two ends of a connection.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Ends {
+    pub(super) peer: SocketAddr,
+    pub(super) port: u16,
 }
 
 impl Head {

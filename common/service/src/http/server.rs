@@ -14,6 +14,7 @@ use tokio::task::JoinSet;
 use super::connection;
 use super::dispatcher::Dispatcher;
 use super::listen::Listeners;
+use super::request::Ends;
 use super::site::Site;
 use super::timeouts::{Limits, Phase};
 use super::web_config::WebConfig;
@@ -121,17 +122,24 @@ fn admit(
     dispatcher: &Arc<Dispatcher>,
     ended: watch::Receiver<bool>,
 ) {
+    // A guard may decide by the port, so no connection is served without it.
+    let Ok(local) = stream.local_addr() else {
+        return;
+    };
+    let port = local.port();
+    let ends = Ends { peer, port };
+
     let _ = stream.set_nodelay(true);
     let (phase, served_by) = (Phase::new(), Arc::clone(dispatcher));
     let waiting = phase.clone();
     let task = tokio::spawn(async move {
         match served_by.protection.clone() {
-            None => connection::serve(stream, peer, waiting, served_by, ended).await,
+            None => connection::serve(stream, ends, waiting, served_by, ended).await,
             Some(protection) => {
                 let handshake =
                     tokio::time::timeout(served_by.limits.header, protection.accept(stream));
                 if let Ok(Ok(stream)) = handshake.await {
-                    connection::serve(stream, peer, waiting, served_by, ended).await;
+                    connection::serve(stream, ends, waiting, served_by, ended).await;
                 }
             }
         }

@@ -3,6 +3,8 @@ kind: HelmRelease
 metadata: {name: gjallarhorn, namespace: gjallarhorn}
 spec:
   values:
+    # The part monitoring gives Alertmanager its own route for a router that is down.
+    discordSlackKey: ""
     router:
       # It must keep working while the node with the pool is down.
       nodeSelector: {kubernetes.io/hostname: pi-1}
@@ -15,8 +17,8 @@ spec:
       config:
         # The Watchdog arrives every minute. If it is missing for so long, you are notified that Prometheus or Alertmanager has failed.
         timing: {watchdog_after: 5m}
-        # For the links "I'm on it" and "Silence 4 h" in a message, add a line here, such as `external_url: http://192.168.1.11:30193`.
-        # It needs the address of a node, or a name with a dot.
+        # The buttons of a message lead to the address of the router's node. For a name with a dot instead, add a line here, such as
+        # `external_url: http://pi-1.lan:30193`.
         # two-routers: alertmanagers:
           # two-routers: - http://alertmanager-operated.monitoring:9093
           # two-routers: - http://alertmanager-kube-prometheus-stack-alertmanager-0.alertmanager-operated.monitoring:9093

@@ -49,37 +49,6 @@ spec:
       # Whoever reaches Grafana may read it. OAuth2 Proxy decides who that is.
       grafana.ini: {auth.anonymous: {enabled: true, org_role: Viewer}}
 
-    # Whether Flux could apply what is in Git. Its own metrics no longer say so.
-    kube-state-metrics:
-      rbac:
-        extraRules:
-          - apiGroups: [kustomize.toolkit.fluxcd.io, helm.toolkit.fluxcd.io, source.toolkit.fluxcd.io]
-            resources: [kustomizations, helmreleases, gitrepositories]
-            verbs: [list, watch]
-      customResourceState:
-        enabled: true
-        config:
-          kind: CustomResourceStateMetrics
-          spec:
-            resources:
-              - groupVersionKind: {group: kustomize.toolkit.fluxcd.io, version: v1, kind: Kustomization}
-                metricNamePrefix: gotk
-                metrics:
-                  # The help texts must differ, or only one of the kinds is reported.
-                  - name: resource_info
-                    help: A Kustomization of Flux.
-                    each: &each {type: Info, info: {labelsFromPath: {name: [metadata, name]}}}
-                    labelsFromPath: &labels
-                      exported_namespace: [metadata, namespace]
-                      ready: [status, conditions, "[type=Ready]", status]
-                      suspended: [spec, suspend]
-              - groupVersionKind: {group: helm.toolkit.fluxcd.io, version: v2, kind: HelmRelease}
-                metricNamePrefix: gotk
-                metrics: [{name: resource_info, help: A HelmRelease of Flux., each: *each, labelsFromPath: *labels}]
-              - groupVersionKind: {group: source.toolkit.fluxcd.io, version: v1, kind: GitRepository}
-                metricNamePrefix: gotk
-                metrics: [{name: resource_info, help: A GitRepository of Flux., each: *each, labelsFromPath: *labels}]
-
     defaultRules:
       # The part gjallarhorn has rules for the same, made for a small cluster.
       rules: {kubernetesApps: false, kubernetesResources: false, kubernetesStorage: false, nodeExporterAlerting: false}

@@ -1,4 +1,5 @@
 discordSecret: discord
+discordSlackKey: slack
 image: {tag: 0.8.0-test}
 imagePullSecrets: [{name: registry}]
 exporter:

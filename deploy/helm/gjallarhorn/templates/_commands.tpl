@@ -20,7 +20,11 @@ Kubernetes must not use kubectl.
 {{- end }}
 
 {{- if .Values.backup.enabled }}
-- [gjallarhorn-exporter explain backup, "{{ $kubectl }} exec deploy/{{ $prefix }}backup -- /gjallarhorn-exporter --role backup explain"]
+{{- $ofPod := printf "%s exec deploy/%sbackup -- /gjallarhorn-exporter --role backup explain" $kubectl $prefix }}
+{{- /* The exporter of a node judges its own datasets and copies. A runbook cannot know which of the two has the alert. */}}
+{{- $ofBoth := ternary (printf "(curl -s %s:19134/explain/backup; %s)" $local $ofPod) $ofPod (not (empty .Values.exporter.enabled)) }}
+- [sudo gjallarhorn-exporter explain backup, gjallarhorn-exporter explain backup]
+- [gjallarhorn-exporter explain backup, "{{ $ofBoth }}"]
 - [journalctl -u gjallarhorn-exporter | grep, "{{ $kubectl }} logs deploy/{{ $prefix }}backup | grep"]
 - ["grep -A5 'backup:' /etc/gjallarhorn/exporter.yaml", "{{ $kubectl }} describe configmap {{ $prefix }}backup"]
 {{- end }}
@@ -45,9 +49,8 @@ Kubernetes must not use kubectl.
 - [kubectl -n gjallarhorn exec gjallarhorn-router-0 -- /gjallarhorn-router, gjallarhorn-router]
 - [gjallarhorn-router check --config FILE, gjallarhorn-router check]
 - ["gjallarhorn-router check --alertmanager http://localhost:9093", gjallarhorn-router check]
-{{- if not .Values.router.tokenSecret }}
-- [gjallarhorn-router check, gjallarhorn-router check --allow-unauthenticated]
-{{- end }}
+- ["Set `alertmanagers`, or use --alertmanager", "Set `monitoring.namespace` in the chart's values"]
+- ["Set `prometheus`, or use --prometheus", "Set `monitoring.namespace` in the chart's values"]
 {{- range list "check" "close" "explain" "login" "maintenance" "send-test" }}
 - [gjallarhorn-router {{ . }}, "{{ $kubectl }} exec {{ $prefix }}router-0 -- /gjallarhorn-router {{ . }}{{ include "gjallarhorn.webFlag" $ | trimPrefix "," }}"]
 {{- end }}
@@ -93,6 +96,11 @@ Kubernetes must not use kubectl.
 {{- end }}
 {{- range $.commands }}
 {{- $new := last . | replace "=HOST" (printf "={{$labels.instance|%s}}" $.quote) }}
+{{- /* An alert knows which exporter it comes from. */}}
+{{- if hasPrefix "(" $new }}
+{{- $new = regexReplaceAll `^\((curl) -s (.*); (kubectl .*)\)$` $new
+      (ternary "$3" `{{ if eq $$labels.job "gjallarhorn-exporter-backup" }}$3{{ else }}$1 $2{{ end }}` (eq $key "summary")) }}
+{{- end }}
 {{- /* A summary has to fit on a lock screen. */}}
 {{- if and (eq $key "summary") (hasPrefix "kubectl" $new) }}{{ $new = "the runbook's command" }}{{ end }}
 {{- $text = replace (first .) $new $text }}

@@ -89,7 +89,7 @@ affinity: {{- toYaml . | nindent 2 }}
 
 {{/* Refuses a value, given by its name, that lets others reach a router without a token. */}}
 {{- define "gjallarhorn.needsToken" -}}
-{{- fail (printf `%s needs router.tokenSecret: without a token, everybody who reaches the router can end alerts.
+{{- fail (printf `%s needs router.tokenSecret: without a token, everybody who reaches the router could end or mute alerts.
 In this order, no webhook is refused:
   1. Store one token in the key "token" of a Secret "token", in the namespaces of the router and of Alertmanager.
   2. Let Alertmanager send it, and wait for its new pod. A router without a token accepts any.
@@ -121,6 +121,7 @@ What the chart knows of kube-prometheus-stack: from the values, or from the clus
   dashboards     their namespace. The Grafana of MicroK8s' addon reads them only in its own
   servers        the keys `prometheus` and `alertmanagers` of the router
   withoutVolume  names that Prometheus if its data ends with its pod
+  isSeen         Helm has found that Prometheus
 */}}
 {{- define "gjallarhorn.stack" -}}
 {{- $monitoring := .Values.monitoring }}
@@ -132,11 +133,11 @@ What the chart knows of kube-prometheus-stack: from the values, or from the clus
 {{- $_ := set $servers "prometheus" (printf "http://prometheus-operated.%s:9090" .) }}
 {{- $_ := set $servers "alertmanagers" (list (printf "http://alertmanager-operated.%s:9093" .)) }}
 {{- end }}
-{{- $withoutVolume := "" }}
+{{- $withoutVolume := "" }}{{ $isSeen := false }}
 {{- if and $monitoring.detect (.Capabilities.APIVersions.Has "monitoring.coreos.com/v1/Prometheus") }}
 {{- $all := (lookup "monitoring.coreos.com/v1" "Prometheus" "" "").items | default list }}
 {{- if eq (len $all) 1 }}
-{{- $prometheus := first $all }}
+{{- $prometheus := first $all }}{{ $isSeen = true }}
 {{- $release := dig "spec" "ruleSelector" "matchLabels" "release" "" $prometheus }}
 {{- range $selector, $into := $selected }}
 {{- range $key, $value := dig "spec" $selector "matchLabels" dict $prometheus }}
@@ -164,7 +165,7 @@ What the chart knows of kube-prometheus-stack: from the values, or from the clus
 {{- end }}
 {{- $dashboards := $monitoring.dashboards.namespace }}
 {{- if eq (toString $labels.release) "kube-prom-stack" }}{{ $dashboards = default $namespace $dashboards }}{{ end }}
-{{- toYaml (dict "labels" $labels "monitorLabels" $selected.podMonitorSelector "namespace" $namespace "dashboards" $dashboards "servers" $servers "withoutVolume" $withoutVolume) }}
+{{- toYaml (dict "labels" $labels "monitorLabels" $selected.podMonitorSelector "namespace" $namespace "dashboards" $dashboards "servers" $servers "withoutVolume" $withoutVolume "isSeen" $isSeen) }}
 {{- end }}
 
 {{/* The URL of a `server` of the operator with this `port`. Empty if it cannot be reached with plain HTTP through the operator's Service. */}}
@@ -231,4 +232,50 @@ matchLabels: {{- include "gjallarhorn.selector" . | nindent 2 }}
 {{- $affinity = mergeOverwrite $affinity (dict "nodeAffinity" (dict $required (dict "nodeSelectorTerms" $terms))) }}
 {{- end }}
 {{- toYaml (dict "nodeSelector" $exporter.nodeSelector "tolerations" (uniq $tolerations) "affinity" $affinity) }}
+{{- end }}
+
+{{/* Not empty if Alertmanager gets a route for RouterDown. Of two routers, each tells of the other. */}}
+{{- define "gjallarhorn.hasRouterDown" -}}
+{{- if and .Values.discordSlackKey .Values.monitoring.enabled .Values.router.enabled (not (.Values.router.standby).enabled) -}}
+{{- if not .Values.discordSecret }}{{ fail "discordSlackKey is a key of the Secret that discordSecret names, so set that too" }}{{ end -}}
+true
+{{- end }}
+{{- end }}
+
+{{/* The list of those that the cluster has: Flux, Argo CD. */}}
+{{- define "gjallarhorn.gitops" -}}
+{{- if and .Values.monitoring.enabled .Values.monitoring.rules.enabled .Values.monitoring.gitops }}
+{{- if .Capabilities.APIVersions.Has "kustomize.toolkit.fluxcd.io/v1" }}
+- Flux
+{{- end }}
+{{- if .Capabilities.APIVersions.Has "argoproj.io/v1alpha1/Application" }}
+- Argo CD
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{/*
+Refuses a first installation that would cost Prometheus its metrics. Our rules need another ConfigMap, and operators before 0.87 replace
+the pod to mount it. Later ones mount three from the start. Takes `root`, and `stack` as above.
+*/}}
+{{- define "gjallarhorn.keepMetrics" -}}
+{{- $accepted := .root.Values.monitoring.acceptMetricsLoss }}
+{{- if and .root.Release.IsInstall (ne (toString $accepted) "true") }}
+{{- $advice := "Give Prometheus a volume first, or set monitoring.acceptMetricsLoss=true. See docs/gitops.md#prometheus-without-a-volume in the sources." }}
+{{- with .stack.withoutVolume }}
+{{- $pods := lookup "apps/v1" "StatefulSet" (dir .) (print "prometheus-" (base .)) }}
+{{- $mounted := list }}
+{{- range dig "spec" "template" "spec" "volumes" list $pods }}
+{{- if contains "-rulefiles-" (dig "configMap" "name" "" .) }}{{ $mounted = append $mounted . }}{{ end }}
+{{- end }}
+{{- if and $pods (lt (len $mounted) 3) }}
+{{- fail (printf "Prometheus %s has no volume, and its operator replaces its pod when our rules come. It would lose all its metrics. %s" . $advice) }}
+{{- end }}
+{{- else }}
+{{- if and (eq (toString $accepted) "false") (not .stack.isSeen) }}
+{{- fail (print "Helm cannot see whether Prometheus has a volume. Without one, it may lose all its metrics when our rules come. "
+      "If it has one, or if you accept that, set monitoring.acceptMetricsLoss=true. See docs/gitops.md#prometheus-without-a-volume in the sources.") }}
+{{- end }}
+{{- end }}
+{{- end }}
 {{- end }}

@@ -36,6 +36,8 @@ spec:
 {{- end }}
 {{- $scope := dict "root" . "component" "rules" }}
 {{- if $monitoring.rules.enabled }}
+{{- include "gjallarhorn.keepMetrics" (dict "root" . "stack" $stack) }}
+{{- $hasRouterDown := include "gjallarhorn.hasRouterDown" . }}
 {{- $commands := include "gjallarhorn.commands" . | fromYamlArray }}
 {{- $quote := .Files.Get "files/quote.txt" | trim }}
 {{- $settings := dict }}
@@ -57,6 +59,8 @@ spec:
     {{- $rules := list }}
     {{- range .rules }}{{ if not (has (.alert | default (.labels).alertname | default "") $monitoring.rules.disabled) }}{{ $rules = append $rules . }}{{ end }}{{ end }}
     {{- range $rules }}{{ include "gjallarhorn.compact" . }}{{ include "gjallarhorn.replaceCommands" (dict "rule" . "commands" $commands "quote" $quote) }}{{ end }}
+    {{- /* An AlertmanagerConfig gets only the alerts of its own namespace. */}}
+    {{- range $rules }}{{ if and $hasRouterDown (eq (.alert | default "") "RouterDown") }}{{ $_ := set .labels "namespace" $.Release.Namespace }}{{ end }}{{ end }}
     {{- if $rules }}
     {{- $text := set . "rules" $rules | toYaml }}
     {{- /* The operator puts each object into a ConfigMap, and takes none above 512 KiB. */}}

@@ -18,15 +18,20 @@ spec:
     {{- include "gjallarhorn.pods" $scope | nindent 4 }}
   policyTypes: [Ingress]
   ingress:
-    - ports: [{port: {{ $port }}}]
-      {{- $values := index $.Values $component }}
-      {{- if not (or $values.nodePort (and ($values.standby).enabled $values.standby.nodePort)) }}
+    {{- $values := index $.Values $component }}
+    {{- $standby := ternary $values.standby dict (not (empty ($values.standby).enabled)) }}
+    {{- $isOpen := or $values.nodePort $standby.nodePort }}
+    {{- /* Without a node port, the pages are for an ingress in one of the namespaces. */}}
+    {{- $hasIngress := and (not $isOpen) (or ($values.config).external_url ($standby.config).external_url) }}
+    - ports: [{port: {{ $port }}}{{ if $hasIngress }}, {port: 19194}{{ end }}]
       from:
         - podSelector: {}
         - namespaceSelector:
             matchExpressions:
               - {key: kubernetes.io/metadata.name, operator: In, values: {{ toJson $namespaces }}}
-      {{- end }}
+    {{- if $isOpen }}
+    - ports: [{port: 19194}]
+    {{- end }}
 {{- end }}
 {{- end }}
 {{- end }}

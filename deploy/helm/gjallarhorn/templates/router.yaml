@@ -15,13 +15,17 @@
 {{- $_ := set $defaults "login" (ne (toString .login) "false") }}
 {{- /* If the operator does not select the rules, its own Watchdog alert still arrives. Without the operator, the exporters need them too. */}}
 {{- $needsRules := or $.Values.monitoring.enabled $.Values.exporter.enabled $.Values.quorum.enabled $.Values.backup.enabled }}
-{{- if and $needsRules $.Values.monitoring.rules.enabled (not (has "Watchdog" $.Values.monitoring.rules.disabled)) }}
+{{- $rules := $.Values.monitoring.rules }}
+{{- $chart := dict "hasRouterDown" (not (empty (include "gjallarhorn.hasRouterDown" $))) "gitops" (include "gjallarhorn.gitops" $ | fromYamlArray) }}
+{{- if and $needsRules $rules.enabled (not (has "Watchdog" $rules.disabled)) }}
+{{- $_ := set $chart "fetches" true }}
 {{- $_ := set $defaults "senders" (dict "alertmanager" (dict "expect_rules" true)) }}
-{{- /* A router that cannot ask Alertmanager misses the first Watchdog alert only with this key. It is the usual wait for a later one. */}}
-{{- if not (or $defaults.alertmanagers .config.alertmanagers) }}
+{{- /* Only with this key the first Watchdog alert is missed. It is the usual wait for a later one. */}}
 {{- $_ := set $defaults "timing" (dict "watchdog_after" "10m") }}
 {{- end }}
-{{- end }}
+{{- /* `alerts` and `check` in the pod read the settings. */}}
+{{- $settings := dict }}
+{{- range $key, $value := pick $rules "alerts" "optional" }}{{ if and $value $rules.enabled }}{{ $_ := set $settings $key $value }}{{ end }}{{ end }}
 {{- /* Quiet hours in UTC would hold back warnings by day in much of the world. */}}
 {{- if not .timeZone }}
 {{- $defaults = merge $defaults (dict "timing" (dict "quiet_hours" "off")) }}
@@ -66,12 +70,16 @@
 {{- end }}
 {{- $config = mergeOverwrite $own $config }}
 {{- /* Without a secret, only the NetworkPolicy keeps others from sending the end of an alert. */}}
-{{- if not (or ($config.endpoint).bearer_token_files ($config.endpoint).basic_auth) }}
-{{- $key := replace "-" "." $component }}
-{{- if $values.nodePort }}{{ include "gjallarhorn.needsToken" (print $key ".nodePort") }}{{ end }}
-{{- if $config.external_url }}{{ include "gjallarhorn.needsToken" (print $key ".config.external_url") }}{{ end }}
+{{- $hasToken := or ($config.endpoint).bearer_token_files ($config.endpoint).basic_auth }}
+{{- $hasPages := or $values.nodePort $config.external_url }}
+{{- if not $hasToken }}
+{{- if and $hasPages (eq (toString $config.login) "false") }}{{ include "gjallarhorn.needsToken" "With open pages, router.login=false" }}{{ end }}
 {{- if not $.Values.networkPolicy.enabled }}{{ include "gjallarhorn.needsToken" "networkPolicy.enabled=false" }}{{ end }}
 {{- end }}
+{{- $ownChart := deepCopy $chart }}
+{{- if $hasPages }}{{ $_ := set $ownChart "pagesPort" 19194 }}{{ end }}
+{{- /* The certificate does not name the address of the node. */}}
+{{- if and $values.nodePort (not $.Values.web.secret) }}{{ $_ := set $ownChart "nodePort" $values.nodePort }}{{ end }}
 {{- /* Its volume may bind it to one node, so it has to start there with a full disk too. */}}
 {{- $full := dict "key" "node.kubernetes.io/disk-pressure" "operator" "Exists" "effect" "NoSchedule" }}
 {{- $values = set (deepCopy $values) "tolerations" (append (default list $values.tolerations) $full) }}
@@ -86,18 +94,36 @@ metadata:
 data:
   router.yaml: |
     {{- toYaml $config | nindent 4 }}
+  {{- with $settings }}
+  alerts.yaml: |
+    {{- toYaml . | nindent 4 }}
+  {{- end }}
+{{- /*
+With a token, the second port has all routes. The router's own Service then leads there, so that no sender is kept out by the NetworkPolicy.
+The Service without the node port comes first, because it must give that up before the other takes it.
+*/}}
+{{- $main := dict "name" $name "port" 19193 "target" "http" }}
+{{- $pages := dict "name" (print $name "-pages") "port" 19194 "target" "pages" }}
+{{- $services := list $main }}
+{{- if and .nodePort $hasToken }}
+{{- $services = list $pages (merge (dict "target" "pages" "nodePort" .nodePort) $main) }}
+{{- else if $hasPages }}
+{{- $services = list $main (set $pages "nodePort" .nodePort) }}
+{{- end }}
+{{- range $services }}
 ---
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ $name }}
+  name: {{ .name }}
   labels: {{- include "gjallarhorn.labels" $scope | nindent 4 }}
 spec:
   selector: {{- include "gjallarhorn.selector" $scope | nindent 4 }}
-  ports: [{name: http, port: 19193, targetPort: http{{ with .nodePort }}, nodePort: {{ . }}{{ end }}}]
+  ports: [{name: http, port: {{ .port }}, targetPort: {{ .target }}{{ with .nodePort }}, nodePort: {{ . }}{{ end }}}]
   {{- if .nodePort }}
   type: NodePort
   {{- end }}
+{{- end }}
 ---
 apiVersion: apps/v1
 kind: StatefulSet
@@ -114,6 +140,9 @@ spec:
       labels: {{- include "gjallarhorn.podLabels" $scope | nindent 8 }}
       annotations:
         checksum/config: {{ toYaml $config | sha256sum }}
+        {{- with $settings }}
+        checksum/alerts: {{ toYaml . | sha256sum }}
+        {{- end }}
         {{- include "gjallarhorn.imageChecksum" $scope }}
     spec:
       {{- include "gjallarhorn.pod" $scope | nindent 6 }}
@@ -133,11 +162,15 @@ spec:
           env:
             - {name: TZ, value: {{ .timeZone | default "UTC" | quote }}}
             - {name: NODE_NAME, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}
+            {{- if $ownChart.nodePort }}
+            - {name: NODE_IP, valueFrom: {fieldRef: {fieldPath: status.hostIP}}}
+            {{- end }}
+            - {name: GJALLARHORN_CHART, value: {{ toJson $ownChart | quote }}}
             {{- with include "gjallarhorn.commands" $ | fromYamlArray }}
             - name: GJALLARHORN_COMMANDS
               value: {{ toJson . | quote }}
             {{- end }}
-          ports: [{name: http, containerPort: 19193}]
+          ports: [{name: http, containerPort: 19193}{{ if $hasPages }}, {name: pages, containerPort: 19194}{{ end }}]
           securityContext:
             readOnlyRootFilesystem: true
             allowPrivilegeEscalation: false
@@ -145,6 +178,9 @@ spec:
           resources: {{- toYaml .resources | nindent 12 }}
           volumeMounts:
             - {name: config, mountPath: /etc/gjallarhorn/router.yaml, subPath: router.yaml, readOnly: true}
+            {{- if $settings }}
+            - {name: config, mountPath: /etc/gjallarhorn/alerts.yaml, subPath: alerts.yaml, readOnly: true}
+            {{- end }}
             - {name: state, mountPath: /var/lib/gjallarhorn-router}
             {{- include "gjallarhorn.secretMounts" $secrets | nindent 12 }}
       volumes:

@@ -189,6 +189,7 @@ fn head(path: &str) -> anyhow::Result<Head> {
         uri,
         headers: HeaderMap::new(),
         peer: SocketAddr::from(([127, 0, 0, 1], 0)),
+        port: 0,
     })
 }
 

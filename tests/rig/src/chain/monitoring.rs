@@ -28,7 +28,7 @@ pub struct Alertmanager {
     /// Its port on loopback.
     pub port: u16,
     running: Running,
-    _folder: TempDir,
+    folder: TempDir,
 }
 
 impl Alertmanager {
@@ -75,8 +75,20 @@ impl Alertmanager {
         Ok(Self {
             port,
             running,
-            _folder: folder,
+            folder,
         })
+    }
+
+    /// Gives it another configuration. It keeps its alerts.
+    ///
+    /// # Errors
+    /// When it refuses the configuration.
+    pub fn reload(&self, text: &str) -> Result<()> {
+        std::fs::write(self.folder.path().join("alertmanager.yml"), text)?;
+        let url = format!("http://127.0.0.1:{}/-/reload", self.port);
+        let reply = http::post(&url, &[], b"")?;
+        ensure!(reply.status == 200, "{}", reply.text());
+        Ok(())
     }
 
     /// The id of its process.

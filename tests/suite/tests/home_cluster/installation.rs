@@ -19,10 +19,18 @@ use super::{items, labels, name, text};
 
 const STACK_VALUES: &str = "deploy/cluster/parts/monitoring/microk8s-values.yaml";
 
+/// An Alertmanager that notifies nobody, and in which each critical alert inhibits all warnings.
+pub(crate) const UNTOUCHED: &str = r#"{
+    route: {receiver: "null", group_by: [namespace]},
+    receivers: [{name: "null"}],
+    inhibit_rules: [{source_matchers: [severity=critical], target_matchers: [severity=warning]}]}"#;
+
 /// A way to install that the manual describes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Layout {
-    /// docs/gitops.md, beside the addon of MicroK8s.
+    /// docs/gitops.md, beside a stack that nobody has changed. The router fetches its alerts.
+    Guide,
+    /// The chart's defaults, beside the addon of MicroK8s with our values.
     Addon,
     /// The same with house rules and backups. The stack keeps its duplicates of those rules.
     HouseRules,
@@ -36,6 +44,8 @@ pub(crate) struct Installation {
     chart: Vec<Value>,
     /// Empty without the stack's chart.
     stack: Vec<Value>,
+    /// Whether the stack has our values.
+    has_our_values: bool,
 }
 
 /// A pod of our chart.
@@ -72,7 +82,11 @@ impl Installation {
             }
             None => Vec::new(),
         };
-        Ok(Self { chart, stack })
+        Ok(Self {
+            chart,
+            stack,
+            has_our_values: !stack_values.is_empty(),
+        })
     }
 
     /// The objects of the stack, as one list.
@@ -116,7 +130,10 @@ impl Installation {
                 let bytes = base64::engine::general_purpose::STANDARD.decode(file)?;
                 Ok(String::from_utf8(bytes)?)
             }
-            None => Ok(read(STACK_VALUES)?["alertmanager"]["config"].to_string()),
+            None if self.has_our_values => {
+                Ok(read(STACK_VALUES)?["alertmanager"]["config"].to_string())
+            }
+            None => Ok(UNTOUCHED.to_owned()),
         }
     }
 
@@ -164,12 +181,15 @@ impl Installation {
     }
 
     /// The labels of the stack's node_exporter on a node.
-    pub(crate) fn node_exporter(node: u8) -> Result<Labels> {
+    pub(crate) fn node_exporter(&self, node: u8) -> Result<Labels> {
         let discovered = labels(&format!(
             "job=node-exporter instance=192.168.1.{node}:9100 container=node-exporter endpoint=http-metrics \
              namespace=observability service=kube-prom-stack-prometheus-node-exporter \
              pod=kube-prom-stack-prometheus-node-exporter-x2x{node}k"
         ));
+        if !self.has_our_values {
+            return Ok(discovered);
+        }
         let values = read(STACK_VALUES)?;
         let monitor = &values["prometheus-node-exporter"]["prometheus"]["monitor"];
         relabel(discovered, node, &monitor["relabelings"])
@@ -189,7 +209,13 @@ fn values(layout: Layout) -> Result<(Vec<Value>, Vec<Value>)> {
         read("deploy/helm/gjallarhorn/ci/addon-values.yaml")?,
     ];
     let mut stack = vec![read(STACK_VALUES)?];
+    // With our values, the stack has the route for RouterDown, and its own rules about apps.
+    if layout != Layout::Guide {
+        chart
+            .push(json!({"discordSlackKey": "", "monitoring": {"rules": {"other_exporters": []}}}));
+    }
     match layout {
+        Layout::Guide => stack.clear(),
         Layout::Addon => {}
         Layout::HouseRules => chart.push(json!({
             "backup": {"enabled": true},

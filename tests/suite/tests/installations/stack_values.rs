@@ -154,7 +154,7 @@ fn only_a_server_without_a_volume_gets_one_and_no_retention_is_replaced() -> Res
         };
         values[server][format!("{server}Spec")]["nodeSelector"] =
             json!({"kubernetes.io/hostname": "pi-1"});
-        assert_eq!(cluster.written("docs/gitops.md")?, values, "{has}");
+        assert_eq!(cluster.written("docs/kubernetes.md")?, values, "{has}");
     }
     Ok(())
 }
@@ -194,14 +194,14 @@ fn a_file_that_is_written_again_keeps_the_volumes_that_it_gave() -> Result<()> {
     let (cluster, all) = (Cluster::with_operator()?, all_on_the_node()?);
     cluster.set(&json!({}), &json!({}))?;
     assert_eq!(values_in_notes(&cluster.notes("")?)?, stack_values()?);
-    assert_eq!(cluster.written("docs/gitops.md")?, all);
+    assert_eq!(cluster.written("docs/kubernetes.md")?, all);
 
     let given = &all["prometheus"]["prometheusSpec"];
     cluster.set(
         &json!({"storage": given["storageSpec"], "retentionSize": given["retentionSize"], "nodeSelector": given["nodeSelector"]}),
         &all["alertmanager"]["alertmanagerSpec"],
     )?;
-    assert_eq!(cluster.written("docs/gitops.md")?, all);
+    assert_eq!(cluster.written("docs/kubernetes.md")?, all);
     Ok(())
 }
 
@@ -233,7 +233,7 @@ fn a_stack_that_helm_does_not_see_gets_no_volume_and_no_list() -> Result<()> {
 #[test]
 #[ignore = "needs a Kubernetes API server"]
 fn a_stack_that_is_not_installed_yet_gets_its_volumes() -> Result<()> {
-    let written = Cluster::start()?.written("docs/gitops.md")?;
+    let written = Cluster::start()?.written("docs/kubernetes.md")?;
     assert_eq!(written, all_on_the_node()?);
     Ok(())
 }
@@ -262,7 +262,7 @@ fn no_values_are_written_that_have_no_effect_or_harm_the_stack() -> Result<()> {
             &json!({"resources": {kind: {"memory": memory}}}),
             &json!({}),
         )?;
-        let written = cluster.written("docs/gitops.md")?;
+        let written = cluster.written("docs/kubernetes.md")?;
         assert_eq!(
             written["prometheus"]["prometheusSpec"]["resources"],
             json!({"requests": {"memory": memory}})
@@ -274,6 +274,69 @@ fn no_values_are_written_that_have_no_effect_or_harm_the_stack() -> Result<()> {
         said.contains("no node `Pi-1`. Its nodes are: pi-1"),
         "{said}"
     );
+    Ok(())
+}
+
+#[test]
+#[ignore = "needs a Kubernetes API server"]
+fn a_first_installation_that_would_cost_prometheus_its_metrics_is_refused() -> Result<()> {
+    let cluster = Cluster::with_operator()?;
+    let mount_rules = |count: usize| {
+        let volume = |number| {
+            let name = format!("prometheus-stack-rulefiles-{number}");
+            json!({"name": name, "configMap": {"name": name}})
+        };
+        let labels = json!({"app": "prometheus"});
+        let pod = json!({"containers": [{"name": "a", "image": "a"}], "volumes": Vec::from_iter((0..count).map(volume))});
+        let spec = json!({"selector": {"matchLabels": labels}, "template": {"metadata": {"labels": labels}, "spec": pod}});
+        let metadata = json!({"name": "prometheus-stack", "namespace": "monitoring"});
+        let pods = json!({"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": metadata, "spec": spec});
+        cluster.server.apply(&pods.to_string())
+    };
+    let is_refused = |flags: &str| -> Result<bool> {
+        let said = cluster.shell(&format!(
+            "helm template deploy/helm/gjallarhorn --validate --dry-run=server {flags} 2>&1 >/dev/null || echo refused"
+        ))?;
+        let is_refused = said.contains("refused");
+        ensure!(
+            is_refused == said.contains("would lose all its metrics"),
+            "{said}"
+        );
+        Ok(is_refused)
+    };
+
+    cluster.set(&json!({}), &json!({}))?;
+    mount_rules(1)?;
+    assert!(is_refused("")?);
+    assert!(!is_refused("--set monitoring.acceptMetricsLoss=true")?);
+    assert!(!is_refused("--is-upgrade")?);
+
+    // A newer operator has mounted ConfigMaps in advance.
+    mount_rules(3)?;
+    assert!(!is_refused("")?);
+
+    mount_rules(1)?;
+    cluster.set(&json!({"storage": claim("10Gi")}), &json!({}))?;
+    assert!(!is_refused("--set monitoring.acceptMetricsLoss=false")?);
+    Ok(())
+}
+
+#[test]
+#[ignore = "needs a Kubernetes API server"]
+fn the_node_port_moves_between_the_services_when_a_token_comes_and_goes() -> Result<()> {
+    let cluster = Cluster::start()?;
+    for (token, service) in [
+        ("", "router-pages"),
+        ("token", "router"),
+        ("", "router-pages"),
+    ] {
+        let said = cluster.shell(&format!(
+            "helm upgrade --install gjallarhorn deploy/helm/gjallarhorn >/dev/null 2>&1 \
+               --set monitoring.enabled=false,router.nodePort=30193,router.tokenSecret={token}
+             kubectl get services -o 'jsonpath={{.items[?(@.spec.ports[0].nodePort==30193)].metadata.name}}'"
+        ))?;
+        assert_eq!(said.trim(), format!("gjallarhorn-{service}"));
+    }
     Ok(())
 }
 

@@ -138,7 +138,7 @@ impl Cluster {
         self.commit(&format!("sed -i '{script}' $file"))
     }
 
-    /// Steps 1 and 4, without the commit.
+    /// Steps 1 and 3, without the commit.
     fn push_and_copy(&self) -> Result<()> {
         let push = self.step("## 1. Push the images and the chart")?;
         self.node
@@ -152,16 +152,16 @@ impl Cluster {
         let commands = format!(
             r"file={}
               grep -q '^ *router:$' $file || sed -i 's/^\( *\)discordSecret:.*/&\n\1router:/' $file
+              sed -i 's/acceptMetricsLoss: false/acceptMetricsLoss: true/' $file
               sed -i 's#^\( *\)router:$#&\n\1  {CONFIG}#' $file",
             self.file()?
         );
         self.node.shell(&commands).map(drop)
     }
 
-    /// Step 2. The stack's chart would pass the node and the volumes on to the operator.
+    /// The optional values for the stack. Its chart would pass the node and the volumes on to the operator.
     fn choose_the_node(&self) -> Result<()> {
-        let step =
-            self.step("## 2. Choose a node, and send the alerts of the stack to the router")?;
+        let step = documented("## kube-prometheus-stack", &self.phone)?.replace("pi-1", "odin");
         // Helm's remarks must not get between the values.
         self.in_checkout(&step)?;
         let values = tree::read(&checkout().join("dist/stack-values.yaml"))?;
@@ -182,10 +182,10 @@ impl Cluster {
     pub(super) fn play_return_of_the_node(self) -> Result<()> {
         self.push_and_copy()?;
         self.choose_the_node()?;
-        self.node.shell(&self.step("## 3. Store the webhook")?)?;
+        self.node.shell(&self.step("## 2. Store the webhook")?)?;
         self.commit("")?;
         self.wait_for_monitoring()?;
-        self.node.shell(&self.step("## 5. Ring your phone")?)?;
+        self.node.shell(&self.step("## See that it works")?)?;
         let lost = self.lose_a_disk()?;
         let volumes = self.claims()?;
         assert_eq!(volumes.len(), MONITORING.len(), "{volumes:?}");
@@ -243,18 +243,18 @@ impl Cluster {
 
     /// Installs by the page, upgrades by the page, and reverts three bad commits.
     pub(super) fn play_installation(mut self) -> Result<Node> {
-        self.node.shell(&self.step("## 3. Store the webhook")?)?;
+        self.node.shell(&self.step("## 2. Store the webhook")?)?;
         self.push_and_copy()?;
         self.commit("")?;
         self.wait_for_router("")?;
-        self.node.shell(&self.step("## 5. Ring your phone")?)?;
+        self.node.shell(&self.step("## See that it works")?)?;
         ensure!(
             self.phone.messages().iter().any(Message::rang),
             "the test did not ring"
         );
         let lost = self.lose_a_disk()?;
         // It asks Prometheus and Alertmanager, although nobody has named them to it.
-        let checked = self.router("check --allow-unauthenticated")?;
+        let checked = self.router("check")?;
         for server in [
             "alertmanager: sends every alert",
             "prometheus: scrapes the exporters",
@@ -284,7 +284,7 @@ impl Cluster {
     /// Installs by the page, and reverts commits that add something. Helm 3 removes that only if
     /// their release has not failed.
     pub(super) fn play_additions(self) -> Result<()> {
-        self.node.shell(&self.step("## 3. Store the webhook")?)?;
+        self.node.shell(&self.step("## 2. Store the webhook")?)?;
         self.push_and_copy()?;
         self.commit("")?;
         self.wait_for_router("")?;
@@ -298,7 +298,7 @@ impl Cluster {
     /// three bad commits.
     pub(super) fn play_upgrade(self, install: &str) -> Result<()> {
         add_images_of(&self.node, LAST_RELEASE)?;
-        self.node.shell(&self.step("## 3. Store the webhook")?)?;
+        self.node.shell(&self.step("## 2. Store the webhook")?)?;
         let file = self.file()?;
         self.node.shell(&format!(
             "file={file} release={LAST_RELEASE}\nmkdir -p $(dirname $file)\n{install}"
@@ -316,12 +316,7 @@ impl Cluster {
     }
 
     fn change_a_threshold(&self) -> Result<()> {
-        let rules = "rules: {alerts: {ZfsPoolCapacity: 93}}";
-        // Only the file for Argo CD has the key `monitoring`.
-        self.commit(&format!(
-            r"grep -q '^ *monitoring:' $file || sed -i 's/^\( *\)discordSecret:.*/&\n\1monitoring:/' $file
-              sed -i 's/^\( *\)monitoring:$/&\n\1  {rules}/' $file"
-        ))?;
+        self.edit(r"s/^\( *\)rules:$/&\n\1  alerts: {ZfsPoolCapacity: 93}/")?;
         until("the new threshold", PODS, || {
             let rules = prometheus(&self.node, "rules?type=record").ok()?;
             rules

@@ -171,7 +171,9 @@ fn commands(page: &str, heading: &str, phone: &Peer) -> Result<String> {
         phone.tls_url(),
         phone.ca_pem()
     );
+    let slack = format!("slack={}/slack", phone.tls_url());
     Ok(commands
+        .replace("slack=https://discord.com/api/webhooks/…/slack", &slack)
         .replace("https://discord.com/api/webhooks/…", &webhook)
         .replace('…', "secret"))
 }

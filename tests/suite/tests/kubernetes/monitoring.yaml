@@ -47,4 +47,6 @@ metadata: {name: main, namespace: monitoring}
 spec:
   image: localhost/alertmanager:1
   version: v0.25.0
+  alertmanagerConfigSelector: {}
+  alertmanagerConfigNamespaceSelector: {}
   securityContext: {runAsUser: 65534, runAsNonRoot: true, fsGroup: 65534}

@@ -11,7 +11,12 @@ use crate::home_cluster::kubernetes::{self, Page, Target};
 use crate::home_cluster::{name, series};
 
 /// The samples at one time, by their series.
-pub(super) fn scrape(course: &Course, pods: &[Pod], second: u64) -> Result<BTreeMap<String, u64>> {
+pub(super) fn scrape(
+    installation: &Installation,
+    course: &Course,
+    pods: &[Pod],
+    second: u64,
+) -> Result<BTreeMap<String, u64>> {
     let mut targets = kubernetes::targets(course, second);
     let mut add = |node, labels, page| {
         let runs = course.health(node, second).has_pods();
@@ -30,7 +35,7 @@ pub(super) fn scrape(course: &Course, pods: &[Pod], second: u64) -> Result<BTree
     }
     for node in 1..=course.nodes {
         let page = card(course.health(node, second));
-        add(node, Installation::node_exporter(node)?, page);
+        add(node, installation.node_exporter(node)?, page);
     }
     let mut samples = BTreeMap::new();
     for Target { mut labels, page } in targets {

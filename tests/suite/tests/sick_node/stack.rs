@@ -277,7 +277,8 @@ fn inhibit(firing: &mut Firing, rule: &Value) -> Result<()> {
 
 fn series(installation: &Installation, course: &Course, minutes: u64) -> Result<Vec<Value>> {
     let pods = installation.pods(course.nodes, course.members)?;
-    let scrapes = (0..minutes).map(|minute| samples::scrape(course, &pods, minute * MINUTE));
+    let scrapes =
+        (0..minutes).map(|minute| samples::scrape(installation, course, &pods, minute * MINUTE));
     let scrapes = scrapes.collect::<Result<Vec<_>>>()?;
     let one = |series: &String| {
         let values = scrapes.iter().map(|scrape| {

@@ -11,9 +11,6 @@ use gjallarhorn_rig::peer::{given, provide};
 use gjallarhorn_rig::place::{checkout, free_port};
 use gjallarhorn_rig::process::{Program, Running};
 use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, until};
-use gjallarhorn_suite::tree;
-use serde::Deserialize as _;
-use yaml_serde::Value;
 
 use super::{Case, TIMEOUT, check_rings, wait_until_firing};
 
@@ -112,24 +109,9 @@ const CASES: &[Case] = &[
     },
 ];
 
-/// The configuration for the objects of Flux, as the home cluster gives it to kube-state-metrics.
-fn flux_configuration() -> Result<String> {
-    let release = tree::read(&checkout().join("deploy/cluster/parts/monitoring/release.yaml"))?;
-    for document in yaml_serde::Deserializer::from_str(&release) {
-        let object = Value::deserialize(document)?;
-        let state =
-            &object["spec"]["values"]["kube-state-metrics"]["customResourceState"]["config"];
-        if !state.is_null() {
-            return Ok(yaml_serde::to_string(state)?);
-        }
-    }
-    anyhow::bail!("the home cluster has no configuration for kube-state-metrics")
-}
-
 fn kube_state_metrics(server: &ApiServer) -> Result<(Running, u16)> {
     let path = given("GJALLARHORN_KUBE_STATE_METRICS")?;
-    let configuration = server.folder().join("flux.yaml");
-    std::fs::write(&configuration, flux_configuration()?)?;
+    let configuration = checkout().join("deploy/helm/gjallarhorn/files/flux-metrics.yaml");
     let (port, telemetry) = (free_port()?, free_port()?);
     let program = Program::new("kube-state-metrics", path)
         .arg("--kubeconfig")

@@ -4,11 +4,15 @@
 
 use std::collections::BTreeMap;
 
-use gjallarhorn_engine::{Engine, Labels, Severity, Suppression, Timestamp};
+use gjallarhorn_engine::{Engine, Labels, Severity, Suppression, Timestamp, is_our_alert};
 use serde::{Deserialize, Deserializer, Serialize, de};
 use serde_json::value::{RawValue, to_raw_value};
 use serde_json::{Value, json};
 
+/// A part of the name that `setup` and the chart give the receiver.
+pub const USUAL_RECEIVER: &str = "gjallarhorn";
+/// `group_by` of our route.
+const GROUP_BY: [&str; 3] = ["alertname", "instance", "cluster"];
 /// The longest evidence that is read, in bytes.
 const MAX_EVIDENCE: usize = 128 << 10;
 
@@ -19,6 +23,9 @@ pub struct Group {
     pub(crate) labels: Value,
     pub receiver: Receiver,
     pub alerts: Vec<Alert>,
+    /// [`Answer::regroup_ours`] has made it.
+    #[serde(skip)]
+    pub(crate) is_fetched: bool,
 }
 
 #[derive(Clone, Debug, Default, Deserialize)]
@@ -44,7 +51,7 @@ pub struct Alert {
 pub struct Status {
     pub state: String,
     /// The ids of silences.
-    silenced_by: Vec<String>,
+    pub silenced_by: Vec<String>,
     /// The time intervals that mute it. Versions before 0.28 do not say.
     muted_by: Option<Vec<String>>,
 }
@@ -127,13 +134,19 @@ impl Alert {
         self.is_active() && self.is_for_a_person()
     }
 
-    /// The Watchdog alert must arrive as a webhook, or nobody would notice that webhooks do not.
+    /// A comparison must not bring the Watchdog alert, or nobody would notice that webhooks fail.
     pub fn is_for_a_person(&self) -> bool {
         !self.is_watchdog()
             && self
                 .labels
                 .get("alertname")
                 .is_none_or(|name| !gjallarhorn_engine::AlertKind::ForNobody.includes(name))
+    }
+
+    /// Whether it is an alert of this project's rules.
+    fn is_ours(&self) -> bool {
+        let name = self.labels.get("alertname").map_or("", String::as_str);
+        is_our_alert(name, &self.with_texts().annotations)
     }
 
     /// Whether its annotations were made with data.
@@ -200,6 +213,8 @@ pub struct Answer {
     /// Its configurations, as YAML. They are only needed, and there, if it
     /// [`Answer::hides_muting`].
     pub configurations: Vec<String>,
+    /// [`Answer::regroup_ours`] was called.
+    pub(crate) is_regrouped: bool,
 }
 
 impl Answer {
@@ -208,8 +223,48 @@ impl Answer {
         self.groups.iter().flat_map(|group| &group.alerts)
     }
 
+    /// Takes this project's alerts out of Alertmanager's groups, and groups them as our route
+    /// would. Of all that holds them back there, only silences stay.
+    ///
+    /// Alertmanager itself tells of RouterDown, unless the router `has_partner`.
+    pub(crate) fn regroup_ours(&mut self, has_partner: bool) {
+        let is_for_router = |alert: &mut Alert| {
+            let name = alert.labels.get("alertname");
+            alert.is_ours() && (has_partner || name.is_none_or(|name| name != "RouterDown"))
+        };
+        // An alert is listed once for each receiver, and for each Alertmanager.
+        let mut ours = BTreeMap::new();
+        for group in &mut self.groups {
+            let taken = group.alerts.extract_if(.., is_for_router);
+            ours.extend(taken.map(|alert| (alert.fingerprint.clone(), alert)));
+        }
+
+        let mut groups: BTreeMap<Labels, Vec<Alert>> = BTreeMap::new();
+        for mut alert in ours.into_values() {
+            alert.status.muted_by = Some(Vec::new());
+            if alert.status.state == "suppressed" && alert.status.silenced_by.is_empty() {
+                "active".clone_into(&mut alert.status.state);
+            }
+            let mut labels = alert.labels.clone();
+            labels.retain(|name, _| GROUP_BY.contains(&name.as_str()));
+            groups.entry(labels).or_default().push(alert);
+        }
+
+        self.is_regrouped = true;
+        self.groups.retain(|group| !group.alerts.is_empty());
+        for (labels, alerts) in groups {
+            let name = USUAL_RECEIVER.to_owned();
+            self.groups.push(Group {
+                labels: json!(labels),
+                receiver: Receiver { name },
+                alerts,
+                is_fetched: true,
+            });
+        }
+    }
+
     /// Gives each alert whose exporter has moved the fingerprint under which the engine knows it.
-    pub fn follow_moves(&mut self, engine: &Engine) {
+    pub(crate) fn follow_moves(&mut self, engine: &Engine) {
         let listed: Vec<_> = self
             .alerts()
             .map(|alert| (alert.firing(), !alert.is_sent()))
@@ -267,6 +322,13 @@ impl Group {
         group
     }
 
+    /// The alerts of its webhook.
+    pub(crate) fn sent(&self) -> impl Iterator<Item = &Alert> {
+        self.alerts.iter().filter(|alert| {
+            alert.is_sent() || (self.is_fetched && alert.is_watchdog() && alert.is_active())
+        })
+    }
+
     /// The webhook that Alertmanager sends about this group.
     pub(crate) fn webhook(&self) -> String {
         let alert = |alert: &Alert| {
@@ -274,12 +336,17 @@ impl Group {
                    "startsAt": alert.starts_at, "generatorURL": alert.generator_url})
         };
         // One alert at a time: as a `Value` it takes several times its text.
-        let sent = self.alerts.iter().filter(|alert| alert.is_sent());
-        let alerts: Vec<_> = sent
+        let alerts: Vec<_> = self
+            .sent()
             .filter_map(|one| to_raw_value(&alert(one)).ok())
             .collect();
 
-        let head = json!({"version": "4", "groupKey": format!("api:{}", self.labels), "status": "firing",
+        let prefix = if self.is_fetched {
+            gjallarhorn_engine::Webhook::FETCHED
+        } else {
+            "api:"
+        };
+        let head = json!({"version": "4", "groupKey": format!("{prefix}{}", self.labels), "status": "firing",
                           "receiver": self.receiver.name, "groupLabels": self.labels});
         serde_json::to_string(&Webhook { head, alerts }).unwrap_or_default()
     }

@@ -1,6 +1,7 @@
 //! The API of all Alertmanagers that send to this router.
 
 mod answer;
+mod receivers;
 mod silences;
 
 use std::collections::BTreeMap;
@@ -19,12 +20,12 @@ use super::{Api, Asked};
 use crate::config::{Access, Config};
 use crate::secrets::Credentials;
 pub use answer::{About, Alert, Receiver, Routed, Status};
-pub use answer::{Answer, Group, Silence};
+pub use answer::{Answer, Group, Silence, USUAL_RECEIVER};
+pub use receivers::Receivers;
+pub(crate) use receivers::WITHOUT_ROUTER;
 pub use silences::Listed;
 pub use silences::Standing;
 
-/// A part of the name that `setup` and the chart give the receiver.
-pub const USUAL_RECEIVER: &str = "gjallarhorn";
 /// The largest answer.
 const LIMIT_BYTES: usize = 4 << 20;
 /// The most alerts in it. Each takes 3 KiB while it is compared, however short it is.
@@ -204,6 +205,16 @@ impl Alertmanagers {
                 .collect(),
             lists.into_values().flatten().collect(),
         ))
+    }
+
+    /// The receivers of the first Alertmanager that answers.
+    pub async fn receivers(&self) -> Option<Receivers> {
+        for server in &self.servers {
+            if let Ok(about) = get::<About>(server, STATUS).await {
+                return Some(Receivers::of(&about.config.original));
+            }
+        }
+        None
     }
 
     /// The Watchdog alerts of those Alertmanagers that answer, also silenced ones.

@@ -2,7 +2,7 @@
 //!
 //! The engine's times of a sender cannot prove that webhooks arrive: they also move when a sender
 //! is first expected, and when alerts are taken from Alertmanager's API. Here only HTTP requests
-//! count.
+//! count, and the Watchdog alert that the router fetches in their place.
 
 pub mod refused;
 
@@ -42,6 +42,9 @@ pub struct SenderReport {
     pub webhook_age_seconds: Option<u64>,
     /// The age of its last firing Watchdog alert.
     pub watchdog_age_seconds: Option<u64>,
+    /// The same of the last one that the router has fetched.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub fetched_age_seconds: Option<u64>,
     /// Its receivers that send here.
     pub receivers: Vec<ReceiverReport>,
     /// The webhooks with a wrong token since the last accepted one.
@@ -93,6 +96,7 @@ struct Tables {
     /// By sender and receiver.
     accepted: Latest<Latest<Latest<()>>>,
     refused: BTreeMap<String, Streak>,
+    fetched_at: Option<Instant>,
 }
 
 /// Values by name, with the time of their last use.
@@ -142,6 +146,11 @@ impl Arrivals {
         }
     }
 
+    /// The router has fetched this project's Watchdog alert from the default sender.
+    pub(crate) fn fetched_watchdog(&self, now: Instant) {
+        self.tables().fetched_at = Some(now);
+    }
+
     /// A webhook was refused for its token. A sender that `is_known` is never pushed out by
     /// invented names.
     pub fn refused(&self, sender: &str, is_known: bool, peer: IpAddr, now: Instant) {
@@ -184,7 +193,7 @@ impl Arrivals {
                 watchdogs: watchdogs.iter().map(watchdog).collect(),
             };
         let tables = self.tables();
-        let mut senders: BTreeMap<&String, SenderReport> = BTreeMap::new();
+        let mut senders: BTreeMap<&str, SenderReport> = BTreeMap::new();
         for (name, (at, receivers)) in &tables.accepted {
             let sender = senders.entry(name).or_default();
             sender.receivers = receivers.iter().map(receiver).collect();
@@ -194,6 +203,12 @@ impl Arrivals {
                 .flat_map(|receiver| &receiver.watchdogs);
             sender.watchdog_age_seconds = watchdogs.map(|watchdog| watchdog.age_seconds).min();
             sender.webhook_age_seconds = Some(age(at));
+        }
+        if let Some(fetched) = tables.fetched_at.as_ref().map(age) {
+            let sender = senders.entry(DEFAULT_SENDER).or_default();
+            let pushed = sender.watchdog_age_seconds.unwrap_or(u64::MAX);
+            sender.watchdog_age_seconds = Some(fetched.min(pushed));
+            sender.fetched_age_seconds = Some(fetched);
         }
         for (
             name,
@@ -214,7 +229,7 @@ impl Arrivals {
             });
         }
         let senders = senders.into_iter().map(|(name, sender)| SenderReport {
-            name: name.clone(),
+            name: name.to_owned(),
             ..sender
         });
         Report {

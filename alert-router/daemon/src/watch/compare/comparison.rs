@@ -22,7 +22,7 @@ use gjallarhorn_text::words::without_amounts;
 use tokio::time::Instant;
 
 use super::held::{HeldTexts, Release};
-use crate::api::alertmanager::{Alert, Answer, Group, USUAL_RECEIVER};
+use crate::api::alertmanager::{Alert, Answer, Group, USUAL_RECEIVER, WITHOUT_ROUTER};
 
 /// An alert must be missing, or be back, for this long. Two comparisons then agree, and no webhook
 /// about it is on its way any more.
@@ -119,7 +119,9 @@ impl Comparison {
             known.extend(&sender.ended);
         }
         // Only now is it known which senders are this Alertmanager.
-        let owners = self.owners(senders, answer);
+        let mut owners = self.owners(senders, answer);
+        let fetched = answer.groups.iter().filter(|group| group.is_fetched);
+        owners.extend(fetched.map(|group| (0, Cow::Borrowed(group))));
         for ((index, sender), differences) in senders.iter().enumerate().zip(&mut all) {
             let own: Vec<&Group> = owners
                 .iter()
@@ -168,7 +170,8 @@ impl Comparison {
                 .min_by_key(|(_, sender)| !is_alertmanager(sender))
                 .map(|(index, _)| (index, Cow::Borrowed(group)))
         };
-        let owned: Vec<_> = answer.groups.iter().filter_map(owner).collect();
+        let routed = || answer.groups.iter().filter(|group| !group.is_fetched);
+        let owned: Vec<_> = routed().filter_map(owner).collect();
         if !owned.is_empty() {
             return if answer.may_mute_unseen() {
                 Vec::new()
@@ -178,13 +181,15 @@ impl Comparison {
         }
         // No webhook of a receiver that has alerts was ever accepted, for example because its token
         // is wrong.
-        let usual = answer
-            .groups
-            .iter()
-            .filter(|group| group.receiver.name.to_lowercase().contains(USUAL_RECEIVER));
+        let usual = routed().filter(|group| {
+            let name = group.receiver.name.to_lowercase();
+            name.contains(USUAL_RECEIVER) && !name.contains(WITHOUT_ROUTER)
+        });
         let usual: Vec<_> = usual.map(|group| (0, Cow::Borrowed(group))).collect();
         let mut receivers = senders.iter().flat_map(|sender| &sender.receivers);
-        if !usual.is_empty() || receivers.any(|name| !name.is_empty() && name != TEST_RECEIVER) {
+        let has_receiver = receivers.any(|name| !name.is_empty() && name != TEST_RECEIVER);
+        // Where our alerts are fetched, all others stay with the owner's receivers.
+        if !usual.is_empty() || has_receiver || answer.is_regrouped {
             return usual;
         }
         let mut seen = BTreeSet::new();

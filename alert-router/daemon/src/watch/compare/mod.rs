@@ -56,7 +56,7 @@ pub(crate) fn start(
             match alertmanagers.ask().await {
                 Ok(mut answer) => {
                     failed = false;
-                    answer.follow_moves(&endpoint.shared.engine());
+                    endpoint.shared.regroup(&mut answer);
                     let mut senders = senders(&endpoint.shared.engine(), &answer, asked_at);
                     for sender in &mut senders {
                         sender

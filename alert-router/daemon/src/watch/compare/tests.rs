@@ -28,6 +28,7 @@ fn answer(text: &str) -> Answer {
         groups,
         silences,
         configurations: Vec::new(),
+        is_regrouped: false,
     }
 }
 

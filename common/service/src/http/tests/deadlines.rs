@@ -133,9 +133,8 @@ async fn a_handler_that_hangs_gives_503() {
     let site = Site::new(ABOUT).route(Route::get("/hang", |_| std::future::pending()));
     let dispatcher = Arc::new(dispatcher::Dispatcher::new(site, limits(), None));
     let (_never, ended) = tokio::sync::watch::channel(false);
-    let peer = SocketAddr::from((Ipv4Addr::LOCALHOST, 1));
     tokio::spawn(async move {
-        connection::serve(theirs, peer, timeouts::Phase::new(), dispatcher, ended).await
+        connection::serve(theirs, ends(), timeouts::Phase::new(), dispatcher, ended).await
     });
     ours.write_all(get("/hang").as_bytes()).await.unwrap();
     assert!(to_end(&mut ours).await.starts_with("HTTP/1.1 503"));

@@ -16,6 +16,12 @@ use tokio::sync::oneshot;
 
 use super::*;
 
+/// Those of a connection in memory.
+fn ends() -> request::Ends {
+    let peer = SocketAddr::from((Ipv4Addr::LOCALHOST, 1));
+    request::Ends { peer, port: 2 }
+}
+
 /// Only reached when something hangs.
 const TIMEOUT: Duration = Duration::from_secs(300);
 
@@ -122,14 +128,7 @@ fn pipe(limits: Limits) -> tokio::io::DuplexStream {
     let (_never, ended) = tokio::sync::watch::channel(false);
     tokio::spawn(async move {
         let _never = _never;
-        connection::serve(
-            theirs,
-            SocketAddr::from((Ipv4Addr::LOCALHOST, 1)),
-            timeouts::Phase::new(),
-            dispatcher,
-            ended,
-        )
-        .await;
+        connection::serve(theirs, ends(), timeouts::Phase::new(), dispatcher, ended).await;
     });
     ours
 }

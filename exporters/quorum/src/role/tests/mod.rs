@@ -103,6 +103,7 @@ impl TestRole {
             uri: path.parse().unwrap(),
             headers: HeaderMap::new(),
             peer,
+            port: 19137,
         };
         let body = gjallarhorn_service::http::Bytes::new();
         let request = gjallarhorn_service::http::Request { head, body };

@@ -32,7 +32,7 @@ use stack::Stack;
 #[test]
 #[ignore = "needs root, dqlite, kube-apiserver and Helm"]
 fn a_short_seed() -> Result<()> {
-    Life::begin(Layout::HouseRules, None, scenes::short())?.live(0)
+    Life::begin(Layout::Guide, None, scenes::short())?.live(0)
 }
 
 mod long {
@@ -41,6 +41,18 @@ mod long {
     fn live(layout: Layout, stack: &str, seed: u64) -> Result<()> {
         // An alert that outlasts its cause is held back for ten minutes.
         Life::begin(layout, Some(stack), scenes::seeded(seed))?.live(12 * MINUTE)
+    }
+
+    #[test]
+    #[ignore = "needs root, dqlite, kube-apiserver and Helm, and takes 16 minutes"]
+    fn a_short_seed_with_webhooks() -> Result<()> {
+        Life::begin(Layout::HouseRules, None, scenes::short())?.live(0)
+    }
+
+    #[test]
+    #[ignore = "needs root, dqlite, kube-apiserver and Helm, and takes 80 minutes"]
+    fn with_fetching_alone() -> Result<()> {
+        Life::begin(Layout::Guide, None, scenes::seeded(2))?.live(12 * MINUTE)
     }
 
     #[test]

@@ -91,15 +91,20 @@ impl Container {
             .program(&self.pod.component, "unshare");
         let program = unshare.args(["--mount", "bash", "-ec", &self.script, "bash"]);
         let container = &self.pod.spec["containers"][0];
-        // The only variable without a value is the name of the node.
+        let program = program.args(self.environment()).arg("/program");
+        self.running = Some(program.args(items(&container["args"]).map(text)).start()?);
+        Ok(())
+    }
+
+    fn environment(&self) -> Vec<String> {
+        // The variables without a value are about the node. Its name is no address, so messages
+        // get no buttons.
         let node = name(self.pod.node);
-        let variables = items(&container["env"]).map(|variable| {
+        let variables = items(&self.pod.spec["containers"][0]["env"]).map(|variable| {
             let value = variable["value"].as_str().unwrap_or(&node);
             format!("{}={value}", text(&variable["name"]))
         });
-        let program = program.args(variables).arg("/program");
-        self.running = Some(program.args(items(&container["args"]).map(text)).start()?);
-        Ok(())
+        variables.collect()
     }
 
     pub(super) fn wait_until_it_listens(&mut self) -> Result<()> {
@@ -124,7 +129,9 @@ impl Container {
         let pid = self.running.as_ref().map(Running::pid).unwrap_or_default();
         Program::new("exec", "nsenter")
             .args(["--target", &pid.to_string(), "--net", "--mount", "--root"])
-            .args(["env", "-i", "/program"])
+            .args(["env", "-i"])
+            .args(self.environment())
+            .arg("/program")
             .args(arguments.split(' '))
             .run(DEFAULT_TIMEOUT)
     }

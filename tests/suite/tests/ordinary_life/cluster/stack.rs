@@ -60,7 +60,10 @@ impl Stack {
                 secret.replace_all(alertmanager, &path).into_owned(),
             ),
             ("rules.yaml", rules.to_string()),
-            ("prometheus.yaml", configuration(nodes)?.to_string()),
+            (
+                "prometheus.yaml",
+                configuration(installation, nodes)?.to_string(),
+            ),
         ] {
             std::fs::write(folder.path().join(file), content)?;
         }
@@ -133,7 +136,7 @@ fn start(switch: &Namespaces, program: &str, folder: &str, flags: &[&str]) -> Re
     Ok(running)
 }
 
-fn configuration(nodes: &Nodes) -> Result<Value> {
+fn configuration(installation: &Installation, nodes: &Nodes) -> Result<Value> {
     let mut pods = Vec::new();
     for container in &nodes.containers {
         if let Some(labels) = &container.pod.labels {
@@ -142,7 +145,7 @@ fn configuration(nodes: &Nodes) -> Result<Value> {
     }
     let mut node_exporters = Vec::new();
     for node in nodes.cluster.nodes() {
-        let labels = Installation::node_exporter(node.number())?;
+        let labels = installation.node_exporter(node.number())?;
         node_exporters.push(group(&format!("{}:9100", name(node.number())), &labels));
     }
     let alertmanager = labels(
