@@ -57,7 +57,6 @@ fn without_a_token_the_port_of_the_pages_has_no_other_route() -> Result<()> {
         "POST /v1/close",
         "POST /v1/login",
         "GET /v1/senders",
-        "GET /v1/ledger",
         "GET /v1/status",
         "GET /v1/configuration",
     ];
@@ -74,7 +73,7 @@ fn without_a_token_the_port_of_the_pages_has_no_other_route() -> Result<()> {
     );
     edit(&router, |text| text.replace(&token, ""))?;
     let _running = serve(&router, &chart)?;
-    for route in others {
+    for route in others.into_iter().chain(["GET /v1/ledger"]) {
         assert_eq!(status(pages, route)?, 404, "{route}");
     }
     for route in [
@@ -144,7 +143,9 @@ impl Stack {
     }
 
     fn restart(&mut self) -> Result<()> {
-        self.running = None;
+        if let Some(mut running) = self.running.take() {
+            running.terminate(DEFAULT_TIMEOUT)?;
+        }
         self.running = Some(serve(&self.router, &json!({"fetches": true}))?);
         Ok(())
     }
@@ -234,7 +235,7 @@ fn slowly_a_lost_disk_rings_once_and_ends_without_a_route() -> Result<()> {
 }
 
 #[test]
-#[ignore = "needs Prometheus and Alertmanager, and takes 15 minutes"]
+#[ignore = "needs Prometheus and Alertmanager, and takes 10 minutes"]
 fn slowly_a_switch_between_the_two_ways_rings_nothing_again() -> Result<()> {
     let stack = Stack::start()?;
     stack.message("Gjallarhorn works")?;

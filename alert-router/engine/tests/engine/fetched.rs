@@ -54,7 +54,7 @@ fn an_alert_that_comes_both_ways_rings_once_and_ends_once_by_either() {
             }
             house.send(&end).pass(60);
             fetch_watchdog(&mut house, &[("healthy", &suspended())]);
-            assert_eq!(house.pass(60).marks(), "✅");
+            assert_eq!(house.pass(60).marks(), "✅ ✅", "the edit and the end");
             assert_eq!(house.world.engine.reported_alerts("am").len(), 0);
         }
     }
@@ -73,7 +73,7 @@ fn a_fetched_alert_says_nothing_about_the_others_in_its_group() {
         ..suspended()
     };
     fetch_fault(&mut house, &changed);
-    assert_eq!(house.pass(600).marks(), "🔴");
+    assert_eq!(house.run(10, &[]).marks(), "🔴");
     assert!(!house.details.contains("missing"), "{}", house.details);
 }
 

@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 
 use anyhow::Result;
-use gjallarhorn_daemon::api::alertmanager::USUAL_RECEIVER;
+use gjallarhorn_daemon::api::alertmanager::{ROUTER_DOWN, USUAL_RECEIVER};
 use gjallarhorn_daemon::catalogue::catalogue;
 use gjallarhorn_daemon::installation::{CHART, fetches_alerts};
 use gjallarhorn_daemon::names::DEFAULT_SENDER;
@@ -19,7 +19,6 @@ use super::proof::{Verdict, has_ever_sent, no_watchdog};
 use super::routing::Alerts;
 use super::shipped::WATCHDOG;
 
-const ROUTER_DOWN: &str = "RouterDown";
 /// The router stores the Watchdog alert every two minutes.
 const FRESH_SECONDS: u64 = 150;
 /// After its start, a router that had webhooks waits this long for them before it fetches.

@@ -15,12 +15,14 @@ use crate::home_cluster::{items, text};
 const OWN: [&str; 2] = ["Watchdog", "SenderSilent"];
 
 /// Files below `alert-router`, and the alerts that they name nevertheless.
-const EXCEPTIONS: [&str; 6] = [
+const EXCEPTIONS: [&str; 7] = [
     // The routes that `setup` writes into alertmanager.yml must be found again word for word.
     "install/src/check/routing.rs: RouterDown",
     "install/src/setup/host/alertmanager.rs: AlertmanagerNotSending",
     "install/src/setup/host/alertmanager.rs: RouterDown",
     "install/src/setup/host/router_down.rs: RouterDown",
+    // Those routes keep it from the router, and so must the fetching.
+    "daemon/src/api/alertmanager/answer.rs: RouterDown",
     // An example for a person.
     "install/src/alerts/file.rs: PiHot",
     // One failed attempt keeps it pending for ten minutes, so no screen shows that it waits.

@@ -11,6 +11,8 @@ use serde_json::{Value, json};
 
 /// A part of the name that `setup` and the chart give the receiver.
 pub const USUAL_RECEIVER: &str = "gjallarhorn";
+/// The alert that our route sends to another receiver than the router.
+pub const ROUTER_DOWN: &str = "RouterDown";
 /// `group_by` of our route.
 const GROUP_BY: [&str; 3] = ["alertname", "instance", "cluster"];
 /// The longest evidence that is read, in bytes.
@@ -230,7 +232,7 @@ impl Answer {
     pub(crate) fn regroup_ours(&mut self, has_partner: bool) {
         let is_for_router = |alert: &mut Alert| {
             let name = alert.labels.get("alertname");
-            alert.is_ours() && (has_partner || name.is_none_or(|name| name != "RouterDown"))
+            alert.is_ours() && (has_partner || name.is_none_or(|name| name != ROUTER_DOWN))
         };
         // An alert is listed once for each receiver, and for each Alertmanager.
         let mut ours = BTreeMap::new();

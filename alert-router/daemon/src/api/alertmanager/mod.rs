@@ -20,7 +20,7 @@ use super::{Api, Asked};
 use crate::config::{Access, Config};
 use crate::secrets::Credentials;
 pub use answer::{About, Alert, Receiver, Routed, Status};
-pub use answer::{Answer, Group, Silence, USUAL_RECEIVER};
+pub use answer::{Answer, Group, ROUTER_DOWN, Silence, USUAL_RECEIVER};
 pub use receivers::Receivers;
 pub(crate) use receivers::WITHOUT_ROUTER;
 pub use silences::Listed;
