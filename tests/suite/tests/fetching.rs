@@ -10,6 +10,7 @@ use gjallarhorn_rig::http;
 use gjallarhorn_rig::place::free_port;
 use gjallarhorn_rig::process::{Program, Running};
 use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, until};
+use gjallarhorn_suite::tree;
 use serde_json::{Value, json};
 
 use crate::lost_end;
@@ -29,7 +30,7 @@ fn serve(router: &Router, chart: &Value) -> Result<Running> {
 }
 
 fn edit(router: &Router, change: impl Fn(String) -> String) -> Result<()> {
-    let text = std::fs::read_to_string(router.config())?;
+    let text = tree::read(&router.config())?;
     Ok(std::fs::write(router.config(), change(text))?)
 }
 

@@ -5,9 +5,9 @@
 //! is shown. What cannot be seen is called "not checked".
 //!
 //! `chain` follows an alert: `scrapes`, `unscraped` and `rules` judge Prometheus, `routes` and
-//! `routing` judge Alertmanager, and `proof` waits for the Watchdog alert. `fetched` takes the place
-//! of `proof` where the router fetches alerts. `files` and `services` judge this machine. Each
-//! returns a `finding` for each mistake.
+//! `routing` judge Alertmanager, and `proof` waits for the Watchdog alert. `fetched` takes the
+//! place of `proof` where the router fetches alerts. `files` and `services` judge this machine.
+//! Each returns a `finding` for each mistake.
 
 mod alert_settings;
 mod alertmanager;

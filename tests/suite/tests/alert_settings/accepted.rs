@@ -159,7 +159,7 @@ fn serve(samples: Arc<Mutex<Vec<(String, u64)>>>) -> Result<u16> {
     std::thread::spawn(move || {
         for mut stream in listener.incoming().flatten() {
             let _ = stream.read(&mut [0; 2048]);
-            let samples = samples.lock().unwrap().clone().into_iter();
+            let samples = gjallarhorn_service::lock(&samples).clone().into_iter();
             let page =
                 String::from_iter(samples.map(|(series, value)| format!("{series} {value}\n")));
             let _ = write!(

@@ -159,7 +159,7 @@ impl Cluster {
         self.node.shell(&commands).map(drop)
     }
 
-    /// The optional values for the stack. Its chart would pass the node and the volumes on to the operator.
+    /// The optional values for the stack. Its chart would pass node and volumes on to the operator.
     fn choose_the_node(&self) -> Result<()> {
         let step = documented("## kube-prometheus-stack", &self.phone)?.replace("pi-1", "odin");
         // Helm's remarks must not get between the values.

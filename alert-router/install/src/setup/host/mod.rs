@@ -1,13 +1,14 @@
 //! `setup HOST...`: makes this machine the one that monitors these hosts.
 //!
 //! 1. [`hosts`] and [`applications`] ask for their metrics, [`router`] asks for a target, and
-//! [`packages`] offers what is    missing. [`machine`] follows a new address or machine, and
-//! [`rename`] a host's new name. 2. [`targets`], [`prometheus`], [`alertmanager`], [`listen`],
-//! [`boot`], [`pair_secrets`] and    [`grafana`] plan the files for the servers that [`daemon`]
-//! finds. What is there already is    left alone, so a second run completes a killed one. 3.
-//! [`gjallarhorn_setup`] shows the changes, notes them for [`undo`] and makes them, and
-//! [`reload`] tells the services. 4. [`test_alert`] proves the way to the phone, and [`report`] the
-//! way from the hosts.
+//!    [`packages`] offers what is missing. [`machine`] follows a new address or machine, and
+//!    [`rename`] a host's new name.
+//! 2. [`targets`], [`prometheus`], [`alertmanager`], [`listen`], [`boot`], [`pair_secrets`] and
+//!    [`grafana`] plan the files for the servers that [`daemon`] finds. What is there already is
+//!    left alone, so a second run completes a killed one.
+//! 3. [`gjallarhorn_setup`] shows the changes, notes them for [`undo`] and makes them, and
+//!    [`reload`] tells the services.
+//! 4. [`test_alert`] proves the way to the phone, and [`report`] the way from the hosts.
 //!
 //! [`run`] does the last three in turn.
 //!

@@ -113,7 +113,8 @@ fn a_dump_that_0_7_0_has_read_back_is_judged_anew() {
 
 /// The bytes that this thread has read.
 fn bytes_read() -> u64 {
-    let counts = fs::read_to_string("/proc/thread-self/io").unwrap();
+    let counts =
+        gjallarhorn_service::bounded::read_text("/proc/thread-self/io".as_ref(), 4096).unwrap();
     let line = counts.lines().next().unwrap();
     line.trim_start_matches("rchar: ").parse().unwrap()
 }

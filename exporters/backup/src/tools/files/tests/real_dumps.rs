@@ -80,7 +80,8 @@ fn judge(kind: &str, programs: &str) {
     let mut dice = Dice::new(1);
     for file in files(&folder.path().join("marked")) {
         let name = file.file_name().unwrap().to_str().unwrap();
-        let (bytes, packed) = (fs::read(&file).unwrap(), format!("{name}.gz"));
+        let bytes = gjallarhorn_service::bounded::read(&file, 1 << 30).unwrap();
+        let packed = format!("{name}.gz");
         let is_plain = matches!(finding(&file), Finding::Marked | Finding::Packed);
         if is_plain {
             assert_eq!(finding_of(&packed, &gzip(&bytes)), Finding::Whole, "{name}");
