@@ -97,6 +97,9 @@ lacks standby "one router is not the default"
 first=$out
 router
 [ "$out" = "$first" ] || fail "each render differs, so GitOps would restart the router"
+router --set monitoring.rules.alerts.ZfsPoolCapacity=95
+has 'ZfsPoolCapacity: 95' "the command alerts in the pod does not know the settings"
+[ "${out#*kind: StatefulSet}" = "${first#*kind: StatefulSet}" ] || fail "a threshold restarts the router"
 router --set router.login=false
 has 'login: false' "the login cannot be turned off"
 for values in image.tag=0.7.0 image.tag=latest monitoring.enabled=false; do

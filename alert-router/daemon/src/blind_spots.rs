@@ -54,7 +54,7 @@ async fn add_from_prometheus(
     for (series, sentence) in [
         (
             without_smart.to_owned(),
-            "SMART is not read on HOSTS: see the chart's smart.enabled",
+            "SMART is not read on HOSTS: it needs smartmontools there, and the chart's pod smart",
         ),
         (
             without_volume,

@@ -15,7 +15,7 @@ use gjallarhorn_daemon::serve::Daemon;
 use gjallarhorn_engine::event::Event;
 use gjallarhorn_engine::{Report, TargetName};
 use tokio::task::JoinSet;
-use tokio::time::sleep;
+use tokio::time::{sleep, timeout};
 use tracing::{info, warn};
 
 use crate::status::judged::Judged;
@@ -26,8 +26,23 @@ use crate::weekly::Reporter;
 const LOOK: Duration = Duration::from_secs(3);
 /// Prometheus gets its targets together with the rules, and has scraped each within this time.
 const FIRST_SCRAPES: Duration = Duration::from_secs(45);
+/// The verdicts need some evaluations of the rules. After this time the message says what is
+/// missing.
+const FIRST_VERDICTS: Duration = Duration::from_secs(5 * 60);
 /// The pause after no target has taken the message.
 const RETRY: Duration = Duration::from_secs(5 * 60);
+
+/// The series of hosts with a gap that `check` finds by itself, and the sentence about them.
+const GAPS_OF_HOSTS: [(&str, &str); 2] = [
+    (
+        "smart_disk_lacks_smartctl",
+        "SMART is not read on HOSTS: install smartmontools there",
+    ),
+    (
+        r#"up{job="gjallarhorn-exporter"} unless on (instance) host_name_info"#,
+        "Our exporter does not read the free space, memory and services of HOSTS",
+    ),
+];
 
 /// What the message is made of.
 struct FirstMessage {
@@ -69,6 +84,9 @@ impl FirstMessage {
             sleep(LOOK).await;
         }
         sleep(FIRST_SCRAPES).await;
+        if self.prometheus.is_some() {
+            let _ = timeout(FIRST_VERDICTS, self.wait_for_verdicts()).await;
+        }
 
         // Without Discord or mail, it stays owed until the configuration has one of them.
         let mails = self.config.mail.iter().flat_map(|mail| mail.to.keys());
@@ -81,6 +99,16 @@ impl FirstMessage {
             sleep(RETRY).await;
         }
         let _ = record(false).await;
+    }
+
+    async fn wait_for_verdicts(&self) {
+        loop {
+            let judged = Judged::now(&self.reporter.controls, &self.reporter.mutes).await;
+            if judged.house.subjects_problem.is_none() {
+                return;
+            }
+            sleep(LOOK).await;
+        }
     }
 
     /// Whether one of the targets has taken the message.
@@ -109,12 +137,12 @@ impl FirstMessage {
 
         let prometheus = self.prometheus.as_ref();
         let mut unwatched = Vec::from_iter(judged.house.subjects_problem.clone());
-        if let Some(prometheus) = prometheus
-            && let Ok(Some(hosts)) = hosts_with(prometheus, "smart_disk_lacks_smartctl").await
-        {
-            unwatched.push(format!(
-                "SMART is not read on {hosts}: install smartmontools there"
-            ));
+        for (series, sentence) in GAPS_OF_HOSTS {
+            if let Some(prometheus) = prometheus
+                && let Ok(Some(hosts)) = hosts_with(prometheus, series).await
+            {
+                unwatched.push(sentence.replace("HOSTS", &hosts));
+            }
         }
         if judged.house.subjects_problem.is_none()
             && !counts(&judged.house).contains_key(&Kind::Backup)
@@ -135,7 +163,7 @@ impl FirstMessage {
             sees_all,
             &footer,
         );
-        report.add("Not watched", &unwatched);
+        report.add("Not watched, or at risk", &unwatched);
         if receivers.is_some_and(|all| !all.own.is_empty()) {
             let lines = [
                 "Your own receivers in Alertmanager may get these alerts too".to_owned(),

@@ -95,6 +95,17 @@ fn without_a_token_the_port_of_the_pages_has_no_other_route() -> Result<()> {
     Ok(())
 }
 
+#[test]
+fn check_names_a_time_zone_that_does_not_exist() -> Result<()> {
+    let router = Router::prepare(&Wiring::default())?;
+    for (zone, is_named) in [("Europe/Berln", true), ("Europe/Berlin", false)] {
+        let check = in_pod(&router, "check", &json!({}))?.env("TZ", zone);
+        let said = check.arg("--offline").run(DEFAULT_TIMEOUT)?;
+        assert_eq!(said.contains("no time zone"), is_named, "{said}");
+    }
+    Ok(())
+}
+
 /// A pool with its exporter, Prometheus, and the owner's Alertmanager.
 struct Stack {
     machine: Machine,
@@ -188,6 +199,11 @@ fn slowly_a_lost_disk_rings_once_and_ends_without_a_route() -> Result<()> {
     let mut stack = Stack::start()?;
     lost_end::send(&stack.alertmanager, "OfTheStack")?;
     let first = stack.message("Gjallarhorn works, and watches 1 host, 1 pool")?;
+    ensure!(
+        !first.everything().contains("has just started"),
+        "{}",
+        first.everything()
+    );
     for words in ["No heartbeat", "may get these alerts too"] {
         ensure!(first.everything().contains(words), "{}", first.everything());
     }
@@ -200,7 +216,7 @@ fn slowly_a_lost_disk_rings_once_and_ends_without_a_route() -> Result<()> {
     let checked = stack.check()?;
     println!("{}\n{checked}", first.everything());
     let (_, printed) = checked
-        .split_once("kube-prometheus-stack:\n")
+        .split_once("if you use them:\n")
         .context("no route")?;
     let printed = Vec::from_iter(printed.lines().take_while(|line| line.starts_with(' ')));
     let printed: Value = yaml_serde::from_str(&printed.join("\n"))?;

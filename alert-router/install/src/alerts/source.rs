@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, ensure};
 use gjallarhorn_daemon::catalogue::{LABEL, catalogue};
+use gjallarhorn_daemon::installation::CHART;
 use gjallarhorn_rules::settings::Settings;
 use gjallarhorn_rules::{SETS, joined, plain};
 use gjallarhorn_service::config::{self, ConfigError};
@@ -12,6 +13,9 @@ use super::file::File;
 
 /// The file with the alert settings.
 pub const SETTINGS: &str = "/etc/gjallarhorn/alerts.yaml";
+
+/// The same in the chart's pod. Only a mounted folder changes without a restart of the router.
+const OF_CHART: &str = "/etc/gjallarhorn/chart/alerts.yaml";
 
 /// A rule file for Prometheus.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -34,6 +38,9 @@ pub struct Source {
 /// The settings that belong to a configuration file of the router, or to the usual one.
 #[must_use]
 pub(crate) fn beside(configuration: Option<&Path>) -> PathBuf {
+    if CHART.is_some() && configuration.is_none() {
+        return OF_CHART.into();
+    }
     configuration
         .unwrap_or(Path::new(SETTINGS))
         .with_file_name("alerts.yaml")

@@ -87,8 +87,9 @@ pub(super) fn router_down(alertmanager: &Alertmanager) -> Option<Finding> {
     }
 
     let what = "it has not loaded the chart's AlertmanagerConfig, so nothing rings if the router is \
-                down. The Secret needs the key that `discordSlackKey` names, and these selectors \
-                must take the chart's namespace and `monitoring.labels`:";
+                down. After an installation, wait two minutes. The Secret needs the key that \
+                `discordSlackKey` names, and these selectors must take the chart's namespace and \
+                `monitoring.labels`:";
     let selectors = "kubectl get alertmanager -A -o \
         jsonpath='{..alertmanagerConfigSelector} {..alertmanagerConfigNamespaceSelector}'";
     Some(Finding::new(what, selectors))
@@ -127,7 +128,9 @@ fn sent_twice(sight: Sight<'_>, foreign: &BTreeSet<String>) -> Result<Option<Fin
             }),
         ),
         None => (
-            "`alertmanager.config` in the values of kube-prometheus-stack".to_owned(),
+            "`alertmanager.config` in the values of kube-prometheus-stack. Helm replaces a list as \
+             a whole, so also write the stack's default entries if you use them"
+                .to_owned(),
             route(&pattern, |name, operator, value| {
                 format!("'{name}{operator}\"{value}\"'")
             }),

@@ -43,6 +43,7 @@ use gjallarhorn_daemon::config::source::DEFAULT_FILE;
 use gjallarhorn_daemon::config::{Config, last_good};
 use gjallarhorn_daemon::names::port_of;
 use gjallarhorn_daemon::terminal::print;
+use gjallarhorn_daemon::text::shown;
 use gjallarhorn_daemon::watch::heartbeat;
 use gjallarhorn_service::http::Listeners;
 use gjallarhorn_service::runtime;
@@ -91,6 +92,7 @@ pub fn run(options: &Options, flags: &CheckOptions) -> ExitCode {
     let mut warnings = source.warnings();
     warnings.extend(Proxies::from_environment(&environment).warnings());
     warnings.extend(is_on_zfs(&config.state_dir).then(|| ON_ZFS.to_owned()));
+    warnings.extend(unknown_zone());
     tally.say("configuration", warnings.into_iter().map(Finding::warning));
     if let Err(error) = look(
         &config,
@@ -118,6 +120,16 @@ pub fn run(options: &Options, flags: &CheckOptions) -> ExitCode {
     } else {
         FAILED.into()
     }
+}
+
+/// A warning if the variable `TZ`, which the chart's `router.timeZone` sets, names no time zone.
+fn unknown_zone() -> Option<String> {
+    let name = environment("TZ")?;
+    jiff::tz::TimeZone::try_system().err()?;
+    Some(format!(
+        "there is no time zone `{}`, so times and quiet hours are in UTC",
+        shown(&name)
+    ))
 }
 
 /// Tries the addresses of `listen`, for which the router would refuse the file. It may hold the

@@ -140,9 +140,6 @@ spec:
       labels: {{- include "gjallarhorn.podLabels" $scope | nindent 8 }}
       annotations:
         checksum/config: {{ toYaml $config | sha256sum }}
-        {{- with $settings }}
-        checksum/alerts: {{ toYaml . | sha256sum }}
-        {{- end }}
         {{- include "gjallarhorn.imageChecksum" $scope }}
     spec:
       {{- include "gjallarhorn.pod" $scope | nindent 6 }}
@@ -178,9 +175,7 @@ spec:
           resources: {{- toYaml .resources | nindent 12 }}
           volumeMounts:
             - {name: config, mountPath: /etc/gjallarhorn/router.yaml, subPath: router.yaml, readOnly: true}
-            {{- if $settings }}
-            - {name: config, mountPath: /etc/gjallarhorn/alerts.yaml, subPath: alerts.yaml, readOnly: true}
-            {{- end }}
+            - {name: config, mountPath: /etc/gjallarhorn/chart, readOnly: true}
             - {name: state, mountPath: /var/lib/gjallarhorn-router}
             {{- include "gjallarhorn.secretMounts" $secrets | nindent 12 }}
       volumes:

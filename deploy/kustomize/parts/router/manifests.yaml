@@ -112,6 +112,7 @@ spec:
               memory: 32Mi
           volumeMounts:
             - {name: config, mountPath: /etc/gjallarhorn/router.yaml, subPath: router.yaml, readOnly: true}
+            - {name: config, mountPath: /etc/gjallarhorn/chart, readOnly: true}
             - {name: state, mountPath: /var/lib/gjallarhorn-router}
             
             - {name: secret-discord, mountPath: /etc/gjallarhorn/secrets/discord, readOnly: true}
