@@ -106,6 +106,27 @@ fn check_names_a_time_zone_that_does_not_exist() -> Result<()> {
     Ok(())
 }
 
+#[test]
+fn alerts_and_check_both_read_the_settings_of_the_chart() -> Result<()> {
+    let router = Router::prepare(&Wiring::default())?;
+    let folder = router.config().with_file_name("chart");
+    std::fs::create_dir(&folder)?;
+    let run = |verb| in_pod(&router, verb, &json!({}))?.run(DEFAULT_TIMEOUT);
+
+    std::fs::write(folder.join("alerts.yaml"), "alerts: {ZfsPoolCapacity: 93}")?;
+    let listed = run("alerts")?;
+    for words in ["threshold: 93*", "in the chart's values"] {
+        ensure!(listed.contains(words), "{listed}");
+    }
+
+    std::fs::write(folder.join("alerts.yaml"), "alerts: {NoSuchAlert: 93}")?;
+    for verb in ["alerts", "check"] {
+        let error = run(verb).err().context("it does not read the file")?;
+        ensure!(format!("{error:#}").contains("NoSuchAlert"), "{error:#}");
+    }
+    Ok(())
+}
+
 /// A pool with its exporter, Prometheus, and the owner's Alertmanager.
 struct Stack {
     machine: Machine,

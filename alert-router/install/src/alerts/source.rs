@@ -14,9 +14,6 @@ use super::file::File;
 /// The file with the alert settings.
 pub const SETTINGS: &str = "/etc/gjallarhorn/alerts.yaml";
 
-/// The same in the chart's pod. Only a mounted folder changes without a restart of the router.
-const OF_CHART: &str = "/etc/gjallarhorn/chart/alerts.yaml";
-
 /// A rule file for Prometheus.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RuleFile {
@@ -38,12 +35,14 @@ pub struct Source {
 /// The settings that belong to a configuration file of the router, or to the usual one.
 #[must_use]
 pub(crate) fn beside(configuration: Option<&Path>) -> PathBuf {
-    if CHART.is_some() && configuration.is_none() {
-        return OF_CHART.into();
-    }
+    // In a pod, only a mounted folder changes without a restart of the router.
+    let name = match *CHART {
+        Some(_) => "chart/alerts.yaml",
+        None => "alerts.yaml",
+    };
     configuration
         .unwrap_or(Path::new(SETTINGS))
-        .with_file_name("alerts.yaml")
+        .with_file_name(name)
 }
 
 /// The rule files for the settings in this file. Without the file, the defaults apply.
