@@ -252,7 +252,7 @@ needs="$operator ./.git" release_step 'the operator on a Kubernetes node' from_r
 needs='/sys/fs/cgroup/memory ./.git' release_step 'the upgrade of the chart on a Kubernetes node' from_release "$last" 'test(/^kubernetes::upgrade::/)'
 needs="$operator GJALLARHORN_SEALED_SECRETS" step 'Sealed Secrets on a Kubernetes node' tests 'test(/^kubernetes::secrets::/)'
 needs="$operator ./.git" step 'Argo CD on a Kubernetes node' from_release "$last" 'test(/^kubernetes::argo_cd::/)' AT_ONCE=2
-needs="$operator ./.git GJALLARHORN_FLUX_CONTROLLERS" release_step 'Flux on a Kubernetes node' from_release "$last" 'test(/^kubernetes::flux::/)' AT_ONCE=2
+needs="$operator ./.git GJALLARHORN_FLUX_CONTROLLERS GJALLARHORN_KUBE_STATE_METRICS" release_step 'Flux on a Kubernetes node' from_release "$last" 'test(/^kubernetes::flux::/)' AT_ONCE=2
 needs=./.git release_step 'a release in a registry and an apt source' from_release "$last" 'test(/^releases::publishing::/)'
 needs='GJALLARHORN_VELERO GJALLARHORN_KOPIA' step 'backups of Velero' tests 'test(/^(backup::(drill|velero)|troubles::stores)::/)'
 needs='/sys/fs/cgroup/memory GJALLARHORN_VELERO GJALLARHORN_FLUX_CONTROLLERS GJALLARHORN_SEALED_SECRETS' \

@@ -142,6 +142,7 @@ tests:
               over: "odin: disk (serial …K7PZ) in pool tank, media errors alert cleared"
               action: "Check the backup, then test the disk (serial …K7PZ) overnight: `sudo smartctl -t long /dev/sda`. If the test fails or the count grows, connect a new disk and run `sudo zpool replace tank 42 /dev/disk/by-id/NEW`. Leave the old one in until the resilver has finished."
               description: "The disk cannot read some sectors, or has counted new errors within three days. In all: 8 pending, 40 reallocated. Model: WD40EFRX."
+              count: "48"
               condition: 'smart_disk_errors_new{kind!="cable"} > 0 or smart_disk_errors{kind="pending"} > 0'
               guid: "42"
               new_device: "/dev/disk/by-id/NEW"
@@ -176,6 +177,7 @@ tests:
               over: "pi: disk (serial …K7PZ), media errors alert cleared"
               action: "Check the backup of the disk (serial …K7PZ). If the count grows, copy what is on it to a new disk."
               description: "The disk cannot read some sectors, or has counted new errors within three days. In all: 2 media."
+              count: "2"
               condition: 'smart_disk_errors_new{kind!="cable"} > 0 or smart_disk_errors{kind="pending"} > 0'
               guid: ""
               new_device: ""
@@ -199,6 +201,7 @@ tests:
               over: "odin: disk (serial …K7PZ), media errors alert cleared"
               action: "Check the backup, then test the disk (serial …K7PZ) overnight: `sudo smartctl -t long /dev/sda`. If the test fails or the count grows, copy what is on it to a new disk."
               description: "The disk cannot read some sectors, or has counted new errors within three days. In all: 600 pending, 2900 reallocated."
+              count: "3500"
               condition: 'smart_disk_errors_new{kind!="cable"} > 0 or smart_disk_errors{kind="pending"} > 0'
               guid: ""
               new_device: ""

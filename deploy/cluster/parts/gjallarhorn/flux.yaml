@@ -25,5 +25,9 @@ spec:
   upgrade: {disableWait: true, strategy: {name: RetryOnFailure}}
   values:
     discordSecret: discord
+    discordSlackKey: slack
     router:
       nodeSelector: {} # name its node by kubernetes.io/hostname before the first commit
+    monitoring:
+      rules:
+        other_exporters: [kubernetes, watchers]

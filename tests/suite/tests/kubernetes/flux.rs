@@ -53,6 +53,12 @@ fn start() -> Result<Cluster> {
     let cluster = Cluster::start("### Flux")?;
     let node = &cluster.node;
     add_controllers(node)?;
+    let values = tree::read(&checkout().join("deploy/helm/gjallarhorn/values.yaml"))?;
+    let values: Value = yaml_serde::from_str(&values)?;
+    let image = values["monitoring"]["gitops"]["image"].as_str();
+    let program = given("GJALLARHORN_KUBE_STATE_METRICS")?;
+    node.add_image(image.context("no image")?, Path::new(&program), None)?;
+
     let bootstrap = format!("git={GIT} components={}{BOOTSTRAP}", CONTROLLERS.join(","));
     node.shell(&bootstrap).with_context(|| pods(node))?;
     Ok(cluster)

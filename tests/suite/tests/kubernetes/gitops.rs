@@ -11,6 +11,7 @@ use gjallarhorn_suite::runbook::blocks;
 
 use super::operator::start_operator;
 use super::*;
+use crate::home_cluster::installation::UNTOUCHED;
 
 /// The first build of the static programs.
 const BUILD: Duration = Duration::from_secs(3600);
@@ -241,12 +242,22 @@ impl Cluster {
         Ok(())
     }
 
-    /// Installs by the page, upgrades by the page, and reverts three bad commits.
+    /// Installs by the page beside a stack that nobody has changed, upgrades by the page, and
+    /// reverts three bad commits.
     pub(super) fn play_installation(mut self) -> Result<Node> {
+        self.node.apply(
+            &json!({
+                "apiVersion": "v1", "kind": "Secret",
+                "metadata": {"name": "alertmanager-main", "namespace": "monitoring"},
+                "stringData": {"alertmanager.yaml": UNTOUCHED},
+            })
+            .to_string(),
+        )?;
         self.node.shell(&self.step("## 2. Store the webhook")?)?;
         self.push_and_copy()?;
         self.commit("")?;
         self.wait_for_router("")?;
+        println!("{}", self.first_message()?.everything());
         self.node.shell(&self.step("## See that it works")?)?;
         ensure!(
             self.phone.messages().iter().any(Message::rang),
@@ -256,7 +267,8 @@ impl Cluster {
         // It asks Prometheus and Alertmanager, although nobody has named them to it.
         let checked = self.router("check")?;
         for server in [
-            "alertmanager: sends every alert",
+            "alertmanager: the router fetches our alerts",
+            "alertmanager: has the route that rings if the router is down",
             "prometheus: scrapes the exporters",
         ] {
             ensure!(checked.contains(server), "{checked}");
@@ -401,6 +413,12 @@ impl Cluster {
             .wait_for_message("the disk", PODS, |message| message.id == lost.id)?;
         ensure!(!now.everything().contains('✅'), "{}", now.everything());
         Ok(())
+    }
+
+    fn first_message(&self) -> Result<Message> {
+        let is_first = |message: &Message| message.content().contains("Gjallarhorn works");
+        let found = self.phone.wait_for_message("the first", 2 * PODS, is_first);
+        found.with_context(|| pods(&self.node))
     }
 
     fn message(&self, beginning: &str) -> Result<Message> {
