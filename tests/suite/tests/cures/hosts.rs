@@ -153,7 +153,7 @@ fn a_disk_with_errors_is_unmounted_for_good() -> Result<()> {
     host.shell("date +%s >sys/fs/ext4/sda1/last_error_time")?;
     host.stays(8)?;
     host.shell("sed -i /sda1/d proc/1/mountinfo; rm -r sys/fs/ext4/sda1 sys/class/block/sda1")?;
-    host.ends_with(&["sda1 has errors"], REMOVED)
+    host.ends_with(&["/mnt/usb has errors"], REMOVED)
 }
 
 /// A test cannot fill 4 TB, so the two numbers of that disk are replaced in the page.

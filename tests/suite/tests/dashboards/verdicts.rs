@@ -372,9 +372,10 @@ fn a_full_disk_is_named_while_its_alert_waits_but_not_if_that_is_an_info() -> Re
 #[ignore = "needs Prometheus"]
 fn a_thing_with_fresh_data_does_not_say_no_data_for_its_alert() -> Result<()> {
     let open = r#"gjallarhorn:alert:state{alertname="ExporterDown",alert_state="no_data",severity="critical"}"#;
-    assert_eq!(
-        troubles(&[with_page(&[open])])?,
-        ["host unknown: awaits proof"]
-    );
+    let fires = r#"ALERTS{alertname="ExporterDown",alertstate="firing",severity="critical"}"#;
+
+    // An alert that has never fired needs no proof of its end.
+    let cases = [with_page(&[open, fires]), with_page(&[open])];
+    assert_eq!(troubles(&cases)?, ["host unknown: awaits proof", ""]);
     Ok(())
 }

@@ -95,13 +95,13 @@ fn chart_with(port: u16, target: &str) -> Result<Installation> {
     let container = &of_kind("StatefulSet")?["spec"]["template"]["spec"]["containers"][0];
     let mounts = items(&container["volumeMounts"]).map(|mount| text(&mount["mountPath"]));
     let mounts = Vec::from_iter(mounts);
-    ensure!(mounts[..2] == [FILE, STATE], "{mounts:?}");
+    ensure!(mounts[0] == FILE && mounts[2] == STATE, "{mounts:?}");
     let variable = |one: &Value| (text(&one["name"]), text(&one["value"]));
     Ok(Installation {
         flags: items(&container["args"]).skip(1).map(text).collect(),
         environment: items(&container["env"]).map(variable).collect(),
         configuration: text(&of_kind("ConfigMap")?["data"]["router.yaml"]),
-        secret: mounts.get(2).map(|folder| format!("{folder}/url")),
+        secret: mounts.get(3).map(|folder| format!("{folder}/url")),
         advice: "revert the commit",
     })
 }
