@@ -103,6 +103,8 @@ async function load(isNew) {
     answeredAt = new Date();
     // While the page says that the router is lost, it hides what has to be measured.
     document.body.classList.remove("lost");
+    // A tap is lost if its tile is replaced while the finger is on it.
+    if (!isNew && performance.now() - touched < 1000) return;
     show(html, isNew);
     tick();
     if (version() !== old) location.reload();
