@@ -221,6 +221,10 @@ done
 
 # `helm template` prints no notes, so the copy gets a manifest that has them.
 echo 'notes: {{ include (print .Template.BasePath "/NOTES.txt") . | toJson }}' >"$chart/templates/notes.yaml"
+render --show-only templates/notes.yaml --set monitoring.namespace=stack
+lacks 'add these values' "a router that fetches its alerts asks for values of the stack"
+render --show-only templates/notes.yaml --set monitoring.namespace=stack,web.secret=web
+has 'https://release-name-gjallarhorn-router' "a stack that sends webhooks is not told the receiver with TLS"
 for values in router.enabled=true router.enabled=false; do
   render --show-only templates/notes.yaml --set $values
   lacks 'can lose data' "with $values, a new installation is warned of earlier jobs"

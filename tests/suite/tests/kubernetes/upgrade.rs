@@ -264,35 +264,28 @@ fn with_the_defaults_nothing_else_has_to_change() -> Result<()> {
 
 #[test]
 #[ignore = "needs root, a Kubernetes node and GJALLARHORN_RELEASES"]
-fn links_without_a_token_stop_the_upgrade_until_its_steps_are_done() -> Result<()> {
-    let home = Home::install("--set router.config.external_url=http://router.lan")?;
-    let lost = home.fault("disk-gone", "🟠 odin: pool tank lost a disk")?;
-    let (before, pod) = (home.rings(), router_pod(&home.node, "metadata.uid")?);
-
-    let refusal = home.node.shell(&format!("! {UPGRADE}"))?;
-    ensure!(
-        refusal.contains("external_url needs router.tokenSecret"),
-        "{refusal}"
-    );
-    assert_eq!(router_pod(&home.node, "metadata.uid")?, pod);
-
-    // The old router takes the webhooks that have the token.
-    let values = home.node.shell(
-        "helm template deploy/helm/stack-values --dry-run=server --set tokenSecret=token 2>/dev/null",
+fn with_a_token_and_open_pages_the_webhooks_and_the_links_go_on() -> Result<()> {
+    let home = Home::install(
+        "--set router.tokenSecret=token,router.nodePort=30193,router.config.external_url=http://router.lan",
     )?;
-    home.give_alertmanager(&yaml_serde::from_str(&values)?)?;
-    let sent = "sleep 1; kubectl get --raw /api/v1/namespaces/monitoring/services/alertmanager:9093/proxy/metrics |
-                  grep '^alertmanager_notification_requests.*webhook'";
-    let sent = until("a webhook of the new Alertmanager", PODS, || {
-        let counters = home.node.shell(sent).ok()?;
-        (!counters.contains("requests_total{integration=\"webhook\"} 0")).then_some(counters)
+    let lost = home.fault("disk-gone", "🟠 odin: pool tank lost a disk")?;
+    let before = home.rings();
+
+    home.upgrade("")?;
+
+    // The router would fetch the alerts of refused webhooks, so only its report shows them.
+    let senders = format!(
+        "sleep 1; curl -fsS --noproxy '*' -H 'Authorization: Bearer secret' {}:30193/v1/senders",
+        Node::ADDRESS
+    );
+    let sender = until("a webhook", PODS, || {
+        let report: Value = serde_json::from_str(&home.node.shell(&senders).ok()?).ok()?;
+        Some(report["senders"][0].clone()).filter(|one| one["webhook_age_seconds"].is_u64())
     })?;
     ensure!(
-        sent.contains("failed_total{integration=\"webhook\"} 0"),
-        "{sent}"
+        sender["refused"].is_null() && sender["fetched_age_seconds"].is_null(),
+        "{sender}"
     );
-
-    home.upgrade("--set router.tokenSecret=token")?;
 
     // The last release has made this link.
     let links = crate::actions::links(&lost);
