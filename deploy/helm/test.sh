@@ -225,6 +225,8 @@ render --show-only templates/notes.yaml --set monitoring.namespace=stack
 lacks 'add these values' "a router that fetches its alerts asks for values of the stack"
 render --show-only templates/notes.yaml --set monitoring.namespace=stack,web.secret=web
 has 'https://release-name-gjallarhorn-router' "a stack that sends webhooks is not told the receiver with TLS"
+render --show-only templates/notes.yaml --set discordSecret=discord,discordSlackKey=slack,monitoring.enabled=false
+has 'create secret generic router-down' "without the operator, nothing tells of a router that is down"
 for values in router.enabled=true router.enabled=false; do
   render --show-only templates/notes.yaml --set $values
   lacks 'can lose data' "with $values, a new installation is warned of earlier jobs"
