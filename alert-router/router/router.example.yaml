@@ -56,6 +56,12 @@ discord:
 # 👀 on a Discord message means "I'm on it", and 🔕 mutes it until it is fixed. Whoever can react can then mute alerts.
 reactions: true
 
+# /house, /alert, /maintenance and /explain in Discord, with an application of your own.
+discord_commands:
+  token_file: /etc/gjallarhorn/discord-token
+  # Who gets an answer. Without this key, only the owner of the application does.
+  users: ["123456789012345678"]
+
 # These Discord and mail targets get a silent report every Sunday.
 weekly_report: [phone]
 

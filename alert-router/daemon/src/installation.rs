@@ -4,7 +4,7 @@ use std::net::SocketAddr;
 use std::sync::LazyLock;
 
 use gjallarhorn_engine::Commands;
-use gjallarhorn_service::secret::environment;
+use gjallarhorn_service::secret::{SecretFile, environment};
 use serde::Deserialize;
 use tracing::warn;
 
@@ -51,6 +51,8 @@ pub struct Chart {
     pub fetches: bool,
     /// The chart has made an AlertmanagerConfig for RouterDown.
     pub has_router_down: bool,
+    /// Where the token of an application in Discord is, if the owner has added one to the Secret.
+    pub(crate) bot_token_file: Option<SecretFile>,
     /// `Flux` and `Argo CD`, if the cluster has them.
     pub(crate) gitops: Vec<String>,
     /// The second port, which others than Prometheus and Alertmanager may reach.
@@ -73,7 +75,7 @@ pub fn fetches_alerts() -> bool {
 }
 
 /// The name of the router's machine. In a pod, the hostname is the name of the pod.
-pub(crate) fn machine() -> String {
+pub fn machine() -> String {
     match environment("NODE_NAME") {
         Some(node) if is_host(&node) => short(&node).to_owned(),
         _ => hostname(),

@@ -8,6 +8,7 @@
 //! `serve` starts and reloads all this as `config` says. `watch` has the tasks that look at
 //! Alertmanager, Prometheus and the disk, and `api` their clients. `partner` talks to a second
 //! router. `access` decides who may mute or reload, and `control` has what commands ask.
+//! `discord_commands` keeps the connection over which a person asks in Discord.
 //!
 //! The pages and the installer build on this crate, and it knows neither.
 
@@ -19,6 +20,7 @@ pub mod catalogue;
 pub mod clock;
 pub mod config;
 pub mod control;
+pub mod discord_commands;
 pub mod endpoint;
 pub mod event_loop;
 pub mod explain;

@@ -125,6 +125,15 @@ impl Secrets {
         lock(&self.held).insert(key(place), (place.clone(), secret));
     }
 
+    /// Reads a secret that the router can do without. It is forgotten while its file cannot be
+    /// read. Blocks.
+    pub(crate) fn read_optional(&self, place: &SecretFile, environment: Environment<'_>) {
+        match place.read(environment) {
+            Ok(secret) => self.hold(place, secret),
+            Err(_) => drop(lock(&self.held).remove(&key(place))),
+        }
+    }
+
     /// Reads all files again. Returns how many secrets have changed, and the files that cannot be
     /// used. Blocks.
     pub(crate) fn refresh(

@@ -9,6 +9,7 @@ use gjallarhorn_engine::{
     Timestamp,
 };
 use gjallarhorn_service::lock;
+use serde::{Deserialize, Serialize};
 use tokio::sync::{mpsc, oneshot, watch};
 use tokio::time::Instant;
 
@@ -47,6 +48,8 @@ pub struct Shared {
     journal: Mutex<JournalState>,
     /// How the last heartbeat ended that was not withheld.
     heartbeat: Mutex<Option<Result<(), String>>>,
+    /// Whether the commands work in Discord.
+    commands: Mutex<CommandsState>,
     /// What the pages show of the configuration.
     site: Mutex<SiteSettings>,
     /// The targets of the weekly report. A reload can change them.
@@ -116,6 +119,17 @@ pub struct SiteSettings {
     pub prefix: String,
 }
 
+/// Whether the commands work in Discord.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CommandsState {
+    /// They have worked, and no fault has lasted since. Messages then point to them.
+    pub(crate) is_offered: bool,
+    /// The router has a session at Discord's gateway.
+    pub is_connected: bool,
+    /// When a command of a listed user was last answered, here or by the partner.
+    pub answered_at: Option<Timestamp>,
+}
+
 /// Whether the journal can be written.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct JournalState {
@@ -143,6 +157,7 @@ impl Shared {
             arrivals,
             journal,
             heartbeat: Mutex::default(),
+            commands: Mutex::default(),
             site,
             weekly_report,
             rate_limits: Mutex::default(),
@@ -288,7 +303,16 @@ impl Shared {
     /// What a notification says.
     #[must_use]
     pub fn draft(&self, notification: &Notification) -> Draft {
-        self.engine().draft(notification)
+        let draft = self.engine().draft(notification);
+        if self.commands().is_offered {
+            return draft.with_commands();
+        }
+        draft
+    }
+
+    /// Whether the commands work in Discord.
+    pub(crate) fn commands(&self) -> MutexGuard<'_, CommandsState> {
+        lock(&self.commands)
     }
 
     /// Notified of every change of the engine from now on.

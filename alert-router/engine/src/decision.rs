@@ -78,6 +78,8 @@ pub enum DecisionKind {
     MaintenanceShortened,
     /// A person works on a group of alerts.
     Acknowledged,
+    /// A person has given an order about a group. The reason names that person.
+    Ordered,
     /// Alertmanager no longer sends the alerts of a group, or sends them again.
     Suppressed,
     /// A reminder became due.

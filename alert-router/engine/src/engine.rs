@@ -339,6 +339,17 @@ impl Engine {
         Some(Event::FaultSeen { part, fault })
     }
 
+    /// The event that ends the fault of a part that is not configured; `None` if it has none.
+    pub fn event_for_absent_part(&self, part: Part) -> Option<Event> {
+        let has_fault = !self.state.faults_of(part).is_empty();
+        has_fault.then_some(Event::PartRemoved { part })
+    }
+
+    /// The group of the notice of a maintenance that stands.
+    pub fn maintenance_notice(&self, host: &str) -> Option<GroupId> {
+        self.state.maintenance_notice(host).cloned()
+    }
+
     /// The day for which a target last got the weekly report.
     pub fn last_weekly_report(&self, target: &TargetName) -> Option<&str> {
         self.state.weekly_reports.get(target).map(String::as_str)

@@ -227,6 +227,19 @@ pub enum Event {
         /// Its fault; `None` if it has none any more.
         fault: Option<Fault>,
     },
+    /// A part of the router is no longer configured, so its fault ends without a repair.
+    PartRemoved {
+        /// The part.
+        part: Part,
+    },
+    /// A person whose name is known has given an order. Other events carry it out, and this one
+    /// only adds a line to the story of a group.
+    Ordered {
+        /// The group.
+        group: GroupId,
+        /// Who has ordered what, for people.
+        text: String,
+    },
     /// The router has not run for a while before its start. A second event about the same time
     /// adds what Prometheus saw.
     WasAway {
@@ -272,6 +285,8 @@ impl Event {
             Self::FirstMessage { .. } => "first-message",
             Self::TargetGone { .. } => "target-gone",
             Self::FaultSeen { .. } => "fault-seen",
+            Self::PartRemoved { .. } => "part-removed",
+            Self::Ordered { .. } => "ordered",
             Self::WasAway { .. } => "was-away",
             Self::Clock => "clock",
         }

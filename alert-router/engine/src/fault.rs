@@ -3,7 +3,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::policy::{InhibitRule, Matcher};
+use crate::policy::{InhibitRule, Matcher, Severity};
 use crate::traits::AlertKind;
 
 /// What has a fault.
@@ -13,6 +13,8 @@ pub enum Part {
     Configuration,
     /// The disk of its journal.
     Disk,
+    /// Its commands in Discord.
+    Commands,
 }
 
 impl Part {
@@ -21,6 +23,15 @@ impl Part {
         match self {
             Self::Configuration => "RouterConfigRefused",
             Self::Disk => "RouterDiskUnwritable",
+            Self::Commands => "RouterCommandsFailing",
+        }
+    }
+
+    /// That of its alert. Without the commands, all alerts still arrive.
+    pub(crate) const fn severity(self) -> Severity {
+        match self {
+            Self::Configuration | Self::Disk => Severity::Critical,
+            Self::Commands => Severity::Warning,
         }
     }
 
@@ -44,7 +55,7 @@ impl Part {
     }
 }
 
-/// The texts of the critical alert about a fault.
+/// The texts of the alert about a fault.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Fault {
     /// The name of the router's machine.

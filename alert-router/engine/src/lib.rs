@@ -153,6 +153,7 @@ pub use policy::{
 };
 pub use preview::{Preview, preview};
 pub use reaction::{NewReaction, OpenMessage, Reaction, ReactionChange, ReactionSilence};
+pub use render::markup;
 pub use render::muted::Muted;
 pub use render::report::Report;
 pub use render::{

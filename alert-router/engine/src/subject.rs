@@ -2,6 +2,7 @@
 //! whichever disk is lost.
 
 use std::collections::BTreeSet;
+use std::fmt;
 
 use gjallarhorn_text::words::without_amounts;
 use serde::{Deserialize, Serialize};
@@ -17,6 +18,12 @@ use crate::webhook::{Alert, SUBJECTS};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(transparent)]
 pub(crate) struct Subject(u64);
+
+impl fmt::Display for Subject {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.0.fmt(out)
+    }
+}
 
 impl Subject {
     /// The labels say all that is known.

@@ -155,6 +155,10 @@ pub struct SetupOptions {
     /// The flags of each kind of target.
     #[command(flatten)]
     pub targets: TargetFlags,
+    /// File with the bot token of an application in Discord, for /house, /alert, /maintenance and
+    /// /explain
+    #[arg(long, value_name = "FILE")]
+    pub discord_token_file: Option<PathBuf>,
     /// File with the URL of a heartbeat service. The router requests it every minute, and the
     /// service alerts you when the requests stop
     #[arg(long, value_name = "FILE")]

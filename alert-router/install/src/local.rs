@@ -7,10 +7,12 @@ use gjallarhorn_client::{Client, Method, Request, Settings};
 use gjallarhorn_daemon::access::key::Key;
 use gjallarhorn_daemon::access::{LOCAL_HEADER, local_proof};
 use gjallarhorn_daemon::config::Config;
+use gjallarhorn_daemon::control::DISCORD_COMMANDS_PATH;
 use gjallarhorn_daemon::endpoint::SENDERS_PATH;
 use gjallarhorn_daemon::endpoint::arrivals::Report;
 use gjallarhorn_daemon::endpoint::auth::Authentication;
 use gjallarhorn_daemon::secrets::Credentials;
+use gjallarhorn_daemon::shared::CommandsState;
 use gjallarhorn_service::http::WebConfig;
 
 /// The largest answer. A status lists every open group, and the router stays below this in memory.
@@ -98,5 +100,17 @@ pub(super) async fn request(
 /// As [`answer`].
 pub(crate) async fn arrivals(web_config: Option<&Path>, config: &Config) -> Result<Report> {
     let answer = answer(web_config, config, Method::GET, SENDERS_PATH).await?;
+    serde_json::from_str(&answer).context("another program answers at the router's address")
+}
+
+/// Asks the running router whether its commands work in Discord.
+///
+/// # Errors
+/// As [`answer`].
+pub(crate) async fn discord_commands(
+    web_config: Option<&Path>,
+    config: &Config,
+) -> Result<CommandsState> {
+    let answer = answer(web_config, config, Method::GET, DISCORD_COMMANDS_PATH).await?;
     serde_json::from_str(&answer).context("another program answers at the router's address")
 }

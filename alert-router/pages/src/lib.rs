@@ -3,7 +3,8 @@
 //! Start at `site.rs`, which lists every route. A page is a module and the askama template beside
 //! it: `status` is `/`, and `wall`, `alert`, `history`, `runbooks`, `preview` and `login` are named
 //! after their paths. `mute` has the pages with a button that keeps an alert quiet. `frame` is what
-//! all pages share, and `facts` what several of them and the `weekly` report say.
+//! all pages share, and `facts` what several of them and the `weekly` report say. `discord` answers
+//! the commands in Discord with the same functions.
 //!
 //! The pages are for phones and small displays (800×480). They load nothing, and are read without
 //! scripts. A template escapes every value; `safe` is only for markup of this program. Pages link
@@ -13,6 +14,7 @@
 //! The runbooks and the manual are compiled into this crate, and no other.
 
 mod alert;
+mod discord;
 mod facts;
 mod first_message;
 mod frame;

@@ -1,9 +1,11 @@
-//! Joins the pages to the daemon: every route, the graphs of messages, and the reports.
+//! Joins the pages to the daemon: every route, the graphs of messages, the reports, and the
+//! commands in Discord.
 
 use std::sync::Arc;
 
 use anyhow::{Context as _, Result};
 use gjallarhorn_daemon::config::Config;
+use gjallarhorn_daemon::discord_commands;
 use gjallarhorn_daemon::secrets::Credentials;
 use gjallarhorn_daemon::serve::{Daemon, Pages};
 use gjallarhorn_daemon::shared::Shared;
@@ -12,6 +14,7 @@ use gjallarhorn_service::http::{Route, Site};
 use tokio::task::JoinSet;
 
 use crate::alert::AlertPages;
+use crate::discord::Commands;
 use crate::facts::muted::Mutes;
 use crate::graph::Graphs;
 use crate::login::Login;
@@ -64,69 +67,75 @@ impl Pages for AllPages {
         first_message::start(&daemon, reporter.clone(), tasks);
         tasks.spawn(reporter.run());
 
-        let routes = self.routes(&daemon, &controls, &mutes);
-        routes.into_iter().fold(site, Site::route)
-    }
-}
-
-impl AllPages {
-    fn routes(
-        self,
-        daemon: &Daemon<'_>,
-        controls: &Arc<Controls>,
-        mutes: &Arc<Mutes>,
-    ) -> Vec<Route> {
-        let (shared, secrets) = (&daemon.shared, &daemon.credentials.secrets);
-
-        // These change nothing.
+        let secrets = &daemon.credentials.secrets;
         let status = Arc::new(status::Status {
             controls: controls.clone(),
             ledger: daemon.ledger.clone(),
-            mutes: mutes.clone(),
+            mutes,
             secrets: secrets.clone(),
             things: status::Things::default(),
         });
-        let mut routes = vec![
-            status::route(&status),
-            status::overview::route(&status),
-            status::present::route(&status),
-            wall::route(shared, secrets, &controls.prometheus, mutes),
-            history::route(controls, &daemon.ledger),
-            preview::route(shared, secrets),
-            runbooks::route(),
-            runbooks::manual::route(),
-        ];
-
-        // These mute alerts, or let a person do so.
-        let alerts = AlertPages {
-            controls: controls.clone(),
+        let alerts = Arc::new(AlertPages {
+            controls,
             ledger: daemon.ledger.clone(),
             alertmanagers: daemon.alertmanagers.clone(),
             graphs: self.graphs,
             secrets: secrets.clone(),
+        });
+        let commands = Commands {
+            status: status.clone(),
+            alerts: alerts.clone(),
+            config: daemon.config.clone(),
         };
-        routes.extend(alerts.routes());
-        routes.extend(Login::routes(&daemon.access));
-        routes.extend(close::routes(controls));
-        routes.push(maintenance_command::route(controls));
+        discord_commands::start(&daemon, commands, tasks);
 
-        // Without a key, no link and no form can be signed.
-        if let Some(key) = daemon.access.key.clone() {
-            let actions = Actions {
-                key,
-                shared: shared.clone(),
-                events: daemon.events.clone(),
-                alertmanagers: daemon.alertmanagers.clone(),
-            };
-            routes.extend(actions.routes());
-            routes.extend(maintenance::routes(controls));
-            let unsilence = Unsilence {
-                controls: controls.clone(),
-                mutes: mutes.clone(),
-                alertmanagers: daemon.alertmanagers.clone(),
-            };
-            routes.extend(unsilence.routes());
-        }
-        routes
+        let routes = routes(&daemon, &status, alerts);
+        routes.into_iter().fold(site, Site::route)
     }
+}
+
+fn routes(
+    daemon: &Daemon<'_>,
+    status: &Arc<status::Status>,
+    alerts: Arc<AlertPages>,
+) -> Vec<Route> {
+    let (shared, secrets) = (&daemon.shared, &daemon.credentials.secrets);
+    let (controls, mutes) = (&status.controls, &status.mutes);
+
+    // These change nothing.
+    let mut routes = vec![
+        status::route(status),
+        status::overview::route(status),
+        status::present::route(status),
+        wall::route(shared, secrets, &controls.prometheus, mutes),
+        history::route(controls, &daemon.ledger),
+        preview::route(shared, secrets),
+        runbooks::route(),
+        runbooks::manual::route(),
+    ];
+
+    // These mute alerts, or let a person do so.
+    routes.extend(alerts.routes());
+    routes.extend(Login::routes(&daemon.access));
+    routes.extend(close::routes(controls));
+    routes.push(maintenance_command::route(controls));
+
+    // Without a key, no link and no form can be signed.
+    if let Some(key) = daemon.access.key.clone() {
+        let actions = Actions {
+            key,
+            shared: shared.clone(),
+            events: daemon.events.clone(),
+            alertmanagers: daemon.alertmanagers.clone(),
+        };
+        routes.extend(actions.routes());
+        routes.extend(maintenance::routes(controls));
+        let unsilence = Unsilence {
+            controls: controls.clone(),
+            mutes: mutes.clone(),
+            alertmanagers: daemon.alertmanagers.clone(),
+        };
+        routes.extend(unsilence.routes());
+    }
+    routes
 }

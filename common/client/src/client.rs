@@ -7,8 +7,8 @@ use std::pin::Pin;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::{fmt, mem};
 
-use hyper::header::HeaderValue;
-use reqwest::ClientBuilder;
+use hyper::header::{HeaderMap, HeaderValue};
+use reqwest::{ClientBuilder, Upgraded};
 use tokio::time::Instant;
 use tower::BoxError;
 use tower::util::MapResultLayer;
@@ -87,6 +87,33 @@ impl Client {
                 routes.insert(peer, (route, Instant::now()));
             }
             Ok(response)
+        })
+    }
+
+    /// Sends a request that asks for another protocol, such as WebSocket. Returns the headers of the
+    /// response and the connection, which then has no deadline.
+    ///
+    /// # Errors
+    /// As [`Client::send`]; `malformed` with [`Error::status`] if the server does not switch.
+    pub fn upgrade(
+        &self,
+        request: Request,
+    ) -> impl Future<Output = Result<(HeaderMap, Upgraded), Error>> + Send {
+        boxed(request.peer.to_string(), async move {
+            let Shared { settings, tls, .. } = &*self.shared;
+            let deadline = Instant::now() + settings.deadline;
+            let route = Route::new(&request, settings, tls, identity).await?;
+
+            let response = route.send(request, deadline).await?;
+            let status = response.status().as_u16();
+            if status != 101 {
+                let detail = format!("it answers {status}, and does not switch the protocol");
+                let error = Error::new(ErrorKind::Malformed, Delivery::Ambiguous, detail);
+                return Err(error.after(status));
+            }
+
+            let headers = response.headers().clone();
+            Ok((headers, within(deadline, response.upgrade()).await?))
         })
     }
 

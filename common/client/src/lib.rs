@@ -40,6 +40,7 @@ mod trust;
 pub use bytes::Bytes;
 pub use hyper::Method;
 pub use hyper::header::{HeaderMap, HeaderValue};
+pub use reqwest::Upgraded;
 
 pub use crate::blocking::Blocking;
 pub use crate::client::Client;

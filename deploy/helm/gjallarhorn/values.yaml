@@ -1,5 +1,6 @@
 # The only value that is needed: a Secret with the URL of a Discord webhook in the key `url`.
 #   kubectl create secret generic discord --from-literal=url=https://discord.com/api/webhooks/…
+# With the token of a bot in its key `bot-token`, /house and /alert work in Discord: docs/away.md.
 discordSecret: ""
 # A second key of that Secret, whose value is the same URL with /slack at its end. Alertmanager then tells you when the router is down.
 # Leave it empty if your Alertmanager has the Secret `router-down`.

@@ -8,12 +8,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::OnceLock;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
 use anyhow::{Context, Result, ensure};
 use gjallarhorn_daemon::ledger::episodes::Episodes;
 use gjallarhorn_rig::chain::{Alertmanager, Router};
 use gjallarhorn_rig::dice::Dice;
+use gjallarhorn_rig::discord::application::{Application, OWNER};
 use gjallarhorn_rig::discord::{Limits, Message, Peer};
 use gjallarhorn_rig::http;
 use gjallarhorn_rig::place::temporary;
@@ -53,10 +55,79 @@ fn killed_ten_times_in_a_storm_and_nothing_acknowledged_is_lost() -> Result<()> 
     Ok(())
 }
 
+#[test]
+fn a_gateway_that_drops_hangs_and_floods_costs_no_alert_of_a_storm() -> Result<()> {
+    beside_a_bad_gateway(SMALL, Limits::brisk()).map(drop)
+}
+
+/// The storm with kills, while the gateway of the commands goes from one trouble to the next.
+fn beside_a_bad_gateway(storm: Storm, limits: Limits) -> Result<Duration> {
+    let (peer, folder) = (Peer::start(limits)?, temporary()?);
+    let (app, section) = (peer.app.clone(), peer.commands_section(folder.path())?);
+    // Otherwise the kills would leave no time for a session.
+    app.change(|state| {
+        (state.heartbeat, state.login_pace) = (Duration::from_secs(1), Duration::ZERO)
+    });
+
+    let (target, is_over) = (Target::Discord(peer), AtomicBool::new(false));
+    let slowest = std::thread::scope(|scope| {
+        scope.spawn(|| misbehave(&app, &is_over));
+        let slowest = survive_with(storm, &target, "discord", &section);
+        is_over.store(true, Ordering::Relaxed);
+        slowest
+    })?;
+
+    app.change(|state| {
+        let answers = state
+            .exchanges
+            .iter()
+            .filter(|one| one["method"] == "PATCH");
+        let (answers, logins) = (answers.count(), state.logins);
+        println!("{logins} logins, {answers} answers");
+        ensure!(
+            answers > 0 && state.mistakes.is_empty(),
+            "{:?}",
+            state.mistakes
+        );
+        Ok(slowest)
+    })
+}
+
+/// Sends 100 commands a second, and after some seconds lets the gateway hang or drop.
+fn misbehave(app: &Application, is_over: &AtomicBool) {
+    let (owner, stranger) = (app.person(OWNER), app.person(1));
+    for step in (0..).take_while(|_| !is_over.load(Ordering::Relaxed)) {
+        for name in ["house", "alert", "explain"]
+            .into_iter()
+            .cycle()
+            .skip(step % 3)
+            .take(3)
+        {
+            drop((owner.command(name, &[]), stranger.command(name, &[])));
+        }
+        app.send(&"[".repeat(50_000));
+        match step % 400 {
+            150 => app.change(|state| state.hangs = true),
+            200 => app.change(|state| state.hangs = false),
+            399 => app.close(None),
+            _ => {}
+        }
+        std::thread::sleep(Duration::from_millis(60));
+    }
+}
+
 /// Two tests for each target: with kills, and beside Alertmanager.
 macro_rules! ten_thousand {
     ($($module:ident: $name:literal),*) => {
-        mod ten_thousand {$(
+        mod ten_thousand {
+            #[test]
+            #[ignore = "needs a minute"]
+            fn each_critical_one_arrives_within_a_minute_beside_a_bad_gateway() -> anyhow::Result<()> {
+                let slowest = crate::crash::beside_a_bad_gateway(crate::crash::LARGE, crate::crash::Limits::documented())?;
+                anyhow::ensure!(slowest <= crate::crash::CRITICAL, "a critical alert took {slowest:?}");
+                Ok(())
+            }
+        $(
             mod $module {
                 #[test]
                 #[ignore = "needs a minute"]
@@ -80,8 +151,13 @@ ten_thousand!(discord: "discord", mail: "mail", ntfy: "ntfy", slack: "slack", sl
 /// Sends a storm with kills, and waits until all of it has arrived. Returns how long the slowest
 /// critical alert took.
 fn survive(storm: Storm, target: &Target, name: &str) -> Result<Duration> {
+    survive_with(storm, target, name, "")
+}
+
+/// The same with further lines in the configuration.
+fn survive_with(storm: Storm, target: &Target, name: &str, further: &str) -> Result<Duration> {
     let (seed, folder, webhooks) = (seed(), temporary()?, storm.webhooks());
-    let mut router = target.router(folder.path())?;
+    let mut router = target.router_with(folder.path(), further)?;
     let mut dice = Dice::new(seed);
     let kills = points(&mut dice, webhooks.len() as u64);
     println!("seed {seed}, killed before the webhooks {kills:?}");

@@ -21,6 +21,7 @@ mod crash;
 mod cures;
 mod dashboards;
 mod defaults;
+mod discord_commands;
 mod failing_target;
 mod fetching;
 mod first_steps;

@@ -56,6 +56,7 @@ fn cases() -> Value {
     let telegram =
         json!({"bot_token_file": "DIR/telegram", "chat_id": "1", "api_url": "http://127.0.0.1:1"});
     let rule = |name: &str| json!([{"source_matchers": [format!("alertname={name}")], "target_matchers": ["severity=warning"]}]);
+    let commands = |token| json!({"token_file": token, "api_url": "http://127.0.0.1:1", "allow_http_loopback": true});
     let timing = |storm| json!({"quiet_hours": "off", "settle": "0s", "storm": storm});
     json!({
         "listen": [["127.0.0.1:PORT", "127.0.0.1:SECOND"], ["127.0.0.1:PORT", "127.0.0.2:SECOND"]],
@@ -89,6 +90,7 @@ fn cases() -> Value {
             {"url": "PARTNER_B", "role": "witness"},
         ],
         "reactions": [true, false],
+        "discord_commands": [commands("DIR/telegram"), commands("DIR/slack")],
         "weekly_report": [["phone"], []],
     })
 }

@@ -145,6 +145,7 @@ fn a_conversation_ends_with_three_messages_on_each_target() -> Result<()> {
     terminal.answer("URL for these requests", "")?;
     let times = "set the period to 1 min and the grace time to 10 min";
     assert!(terminal.screen().contains(times), "{}", terminal.screen());
+    terminal.answer("Token of that bot", "")?;
     terminal.answer("Turn reactions on? [y/N]: ", "y")?;
     terminal.answer("weekly report? [Y/n]: ", "")?;
     terminal.answer("Change them? [Y/n]: ", "")?;

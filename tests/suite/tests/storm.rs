@@ -102,13 +102,18 @@ impl Target {
 
     /// A running router that sends to it. `folder` is for its secret.
     pub(crate) fn router(&self, folder: &std::path::Path) -> Result<Router> {
+        self.router_with(folder, "")
+    }
+
+    /// The same with further lines for a router that sends to Discord.
+    pub(crate) fn router_with(&self, folder: &std::path::Path, further: &str) -> Result<Router> {
         let wiring = Wiring {
             settle: "0s",
             ..Wiring::default()
         };
         let mut router = Router::prepare(&match self {
             Target::Discord(peer) => Wiring {
-                further: "reactions: true\n".to_owned(),
+                further: format!("reactions: true\n{further}"),
                 ..wiring
             }
             .to_discord(peer),

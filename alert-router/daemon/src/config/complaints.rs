@@ -51,6 +51,12 @@ pub fn complaints(config: &Config, allow_unauthenticated: bool) -> Vec<Complaint
         }
     }
     weekly_report(config, &mut wrong);
+    let commands = config.discord_commands.as_ref();
+    if commands.is_some_and(|commands| commands.users.as_ref().is_some_and(Vec::is_empty)) {
+        wrong.push(
+            "discord_commands.users: with an empty list nobody gets an answer; without the key, the owner of the application does".into(),
+        );
+    }
     wrong.into_iter().map(Complaint).collect()
 }
 

@@ -7,7 +7,7 @@
 use gjallarhorn_service::config::parse;
 use gjallarhorn_setup::yaml;
 
-use crate::config::Config;
+use crate::config::{Config, DiscordCommands};
 use crate::names::DEFAULT_SENDER;
 use crate::targets::setup::scalar;
 
@@ -27,7 +27,7 @@ fn sections() -> impl Iterator<Item = &'static str> {
         .chain(Config::KINDS.iter().copied())
         .chain(["heartbeat"])
         .chain(SHARED)
-        .chain(["reactions", "weekly_report"])
+        .chain(["reactions", "discord_commands", "weekly_report"])
 }
 
 /// The sections of which `setup` writes one key, and a person the others.
@@ -124,6 +124,7 @@ fn copy(from: &Config, to: &mut Config, name: &str) {
         "endpoint" => to.endpoint.clone_from(&from.endpoint),
         "heartbeat" => to.heartbeat.clone_from(&from.heartbeat),
         "reactions" => to.reactions = from.reactions,
+        "discord_commands" => to.discord_commands.clone_from(&from.discord_commands),
         "weekly_report" => to.weekly_report.clone_from(&from.weekly_report),
         _ => to.copy_kind(from, name),
     }
@@ -203,6 +204,7 @@ fn section(config: &Config, name: &str) -> String {
                 )
             }),
         "reactions" if config.reactions => "reactions: true\n".to_owned(),
+        "discord_commands" => config.discord_commands.iter().map(commands).collect(),
         "weekly_report" if !config.weekly_report.is_empty() => {
             format!("weekly_report: [{}]\n", list(&config.weekly_report))
         }
@@ -211,6 +213,19 @@ fn section(config: &Config, name: &str) -> String {
             .map(|text| format!("{name}:\n{text}"))
             .unwrap_or_default(),
     }
+}
+
+fn commands(section: &DiscordCommands) -> String {
+    let file = scalar(&section.token_file().to_string());
+    let mut text = format!("discord_commands:\n  token_file: {file}\n");
+    if let Some(url) = section
+        .api_url
+        .as_ref()
+        .filter(|_| section.allow_http_loopback)
+    {
+        text += &format!("  api_url: {}\n  allow_http_loopback: true\n", scalar(url));
+    }
+    text
 }
 
 fn url(name: &str, url: Option<&String>) -> String {

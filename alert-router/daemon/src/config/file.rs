@@ -10,9 +10,10 @@ use gjallarhorn_service::secret::SecretFile;
 use schemars::JsonSchema;
 use serde::Deserialize;
 
+use super::discord_commands::token_of_chart;
 use super::{
-    Access, Endpoint, Heartbeat, InhibitRule, Partner, PartnerRole, Retention, RouteNode, Sender,
-    Timing,
+    Access, DiscordCommands, Endpoint, Heartbeat, InhibitRule, Partner, PartnerRole, Retention,
+    RouteNode, Sender, Timing,
 };
 use crate::names::{is_this_machine, local_address};
 use crate::secrets::{Credentials, Shape};
@@ -84,6 +85,8 @@ pub struct Config {
     /// Whether 👀 on a Discord message acknowledges its alerts, and 🔕 mutes them. Whoever
     /// can react can then mute.
     pub reactions: bool,
+    /// The commands `/house`, `/alert`, `/maintenance` and `/explain` in Discord.
+    pub discord_commands: Option<DiscordCommands>,
     /// The Discord and mail targets that get a silent report every Sunday.
     pub weekly_report: Vec<String>,
 }
@@ -114,6 +117,7 @@ impl Default for Config {
             heartbeat: None,
             partner: None,
             reactions: false,
+            discord_commands: None,
             weekly_report: Vec::new(),
         }
     }
@@ -132,7 +136,23 @@ impl Config {
             .chain(partner)
     }
 
-    /// Every file with a secret.
+    /// The section `discord_commands`. With the chart, a token in its Secret needs no section.
+    pub fn commands(&self) -> Option<DiscordCommands> {
+        let of_chart = || token_of_chart().map(|_| DiscordCommands::default());
+        self.discord_commands.clone().or_else(of_chart)
+    }
+
+    /// Every file with a secret, also the token of the commands, without which the router runs.
+    pub fn all_secret_files(&self) -> Vec<SecretFile> {
+        let needed = self.secret_files().into_iter().cloned();
+        let token = self
+            .discord_commands
+            .iter()
+            .map(DiscordCommands::token_file);
+        needed.chain(token).collect()
+    }
+
+    /// Every file with a secret that the router needs.
     pub fn secret_files(&self) -> Vec<&SecretFile> {
         let targets = self.sections().into_iter().flat_map(Section::secret_files);
         let heartbeat = self.heartbeat.iter().map(|heartbeat| &heartbeat.url_file);
@@ -153,6 +173,7 @@ impl Config {
                 .iter()
                 .map(|heartbeat| &heartbeat.extra_root_file),
         );
+        let others = others.chain(self.discord_commands.iter().map(|one| &one.extra_root_file));
         let targets = self
             .sections()
             .into_iter()

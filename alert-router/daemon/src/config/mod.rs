@@ -10,6 +10,7 @@
 mod access;
 pub mod complaints;
 mod conditions;
+mod discord_commands;
 pub mod edit;
 mod file;
 pub mod for_engine;
@@ -27,6 +28,7 @@ mod warnings;
 pub use crate::names::is_name;
 pub use access::{Access, BasicAuth};
 pub use complaints::complaints;
+pub use discord_commands::DiscordCommands;
 pub use file::{Config, TargetFlags};
 pub use for_engine::for_engine;
 pub use heartbeat::Heartbeat;

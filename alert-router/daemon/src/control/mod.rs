@@ -2,7 +2,7 @@
 //!
 //! `overview` is the answer to `status`. `house` is a part of it, which `answers` puts into words.
 //! `present` is what `explain` asks, and `running` says which configuration is in force. The crate
-//! of the pages serves all routes but that last one.
+//! of the pages serves all routes but that last one, and that about Discord.
 
 pub mod answers;
 pub mod house;
@@ -17,3 +17,5 @@ pub const MAINTENANCE_PATH: &str = "/v1/maintenance";
 pub const CLOSE_PATH: &str = "/v1/close";
 /// Where a command gets a code for a login.
 pub const CODE_PATH: &str = "/v1/login";
+/// Where `setup` and `check` ask whether the commands work in Discord.
+pub const DISCORD_COMMANDS_PATH: &str = "/v1/discord-commands";

@@ -1,5 +1,8 @@
 //! The body of `GET /v1/status`. The pages make it, and `status` and `check` read it.
 
+use std::collections::BTreeSet;
+use std::time::Duration;
+
 use gjallarhorn_engine::{Held, Timestamp};
 use schemars::JsonSchema;
 use schemars::generate::SchemaSettings;
@@ -72,6 +75,42 @@ impl Overview {
         }
     }
 
+    /// The problems, after the reason of the verdict if no other line has that. They are shown
+    /// first, because all else may be old or incomplete.
+    pub fn first_lines(&self) -> Vec<&String> {
+        let of_subjects = self.house.subjects_problem.iter();
+        let of_subjects = of_subjects.filter(|problem| !self.problems.contains(problem));
+        let problems = Vec::from_iter(self.problems.iter().chain(of_subjects));
+
+        let reason = self.reason.iter().filter(|reason| {
+            let is_open = self.open.iter().any(|open| open.line.contains(*reason));
+            !is_open && !problems.contains(reason)
+        });
+        reason.chain(problems.iter().copied()).collect()
+    }
+
+    /// A line for each open alert with its age and its hold, and for each that is on its way.
+    pub fn open_lines(&self, now: Timestamp) -> Vec<String> {
+        // Each host of several that went away together has an alert with the same line.
+        let mut seen = BTreeSet::new();
+        let open = self.open.iter();
+        let open = open.filter(|open| seen.insert((&open.line, open.held(now))));
+        let open = open.map(|open| {
+            let began = ago(Duration::from_secs(open.age_seconds));
+            format!("{} (began {began} ago{})", open.line, open.held(now))
+        });
+        open.chain(self.arriving.iter().cloned()).collect()
+    }
+
+    /// When alerts were last known to arrive, as a sentence.
+    pub fn path_line(&self) -> String {
+        let Some(seconds) = self.watchdog_age_seconds else {
+            return "The path from Prometheus was not proven since the router started.".to_owned();
+        };
+        let age = ago(Duration::from_secs(seconds));
+        format!("The path from Prometheus was last proven {age} ago, by the Watchdog alert.")
+    }
+
     /// Its JSON Schema.
     pub fn schema() -> String {
         let generator = SchemaSettings::draft07().for_serialize().into_generator();
@@ -128,6 +167,17 @@ pub struct Open {
     /// What holds its next message or its reminders; `null` if nothing does.
     #[serde(default)]
     pub hold: Option<Hold>,
+}
+
+impl Open {
+    /// What holds its message, after a comma.
+    fn held(&self, now: Timestamp) -> String {
+        match &self.hold {
+            Some(hold) => format!(", {}{}", hold.text, hold.time_left(now).unwrap_or_default()),
+            None if self.muted => ", muted".to_owned(),
+            None => String::new(),
+        }
+    }
 }
 
 /// Why the phone does not ring for an alert.

@@ -39,6 +39,15 @@ impl Present {
         }
         present
     }
+
+    /// The same for a reader who cannot edit the alert settings.
+    #[must_use]
+    pub fn without_settings(mut self) -> Present {
+        for live in &mut self.first {
+            live.accept = None;
+        }
+        self
+    }
 }
 
 fn is_named(engine: &Engine, group: &FiringGroup, words: &Words) -> bool {

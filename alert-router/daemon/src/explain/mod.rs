@@ -67,6 +67,29 @@ pub fn lately(directory: &Path) -> Result<String, LedgerError> {
     Ok(parts.join("\n"))
 }
 
+/// What `explain` says about words, or about the id of a delivery. `present` asks the running
+/// router, with the ids of further groups. Reads the journal on the calling thread.
+///
+/// # Errors
+/// [`LedgerError`].
+pub async fn about_words(
+    config: &Config,
+    what: &str,
+    present: impl AsyncFnOnce(&[&str]) -> Result<Present, String>,
+    now: Timestamp,
+) -> Result<Explanation, LedgerError> {
+    if let Some(text) = ledger::delivery(&config.state_dir, what)? {
+        return Ok(Explanation {
+            text,
+            is_found: true,
+        });
+    }
+
+    let question = Question::read(&config.state_dir, what)?;
+    let present = present(&question.ids()).await;
+    question.answer(config, present, now).await
+}
+
 /// Words, an alertname, a fingerprint or the id of a group, with the episodes that it names.
 #[derive(Debug)]
 pub struct Question {

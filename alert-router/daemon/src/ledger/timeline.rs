@@ -271,7 +271,7 @@ impl Episodes {
              FROM decision WHERE grp = ?1 AND seq >= ?2 AND seq < ?3
              AND what IN ('Acknowledged', 'Suppressed', 'Unknown', 'KnownAgain', 'DeadLetter',
                           'Unrouted', 'Held', 'Inhibited', 'NoLongerInhibited',
-                          'MaintenanceShortened')
+                          'MaintenanceShortened', 'Ordered')
              ORDER BY seq DESC, n DESC LIMIT {MAX_LINES}"
         );
         let until = self.next_seq(episode)?.unwrap_or(i64::MAX);

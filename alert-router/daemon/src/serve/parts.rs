@@ -7,7 +7,7 @@ use std::sync::{Arc, Mutex};
 use anyhow::{Context, Result};
 use gjallarhorn_engine::{Limits, Part, TargetName, Timestamp};
 use gjallarhorn_service::health::Health;
-use gjallarhorn_service::http::{About, Answer, Head, Site, page};
+use gjallarhorn_service::http::{About, Answer, Head, Route, Site, page};
 use tokio::task::JoinSet;
 
 use super::SHUTDOWN_TIMEOUT;
@@ -17,6 +17,7 @@ use crate::access::Access;
 use crate::access::key::Key;
 use crate::api::alertmanager::Alertmanagers;
 use crate::config::Config;
+use crate::control::DISCORD_COMMANDS_PATH;
 use crate::control::running::Running;
 use crate::endpoint::auth::Authentication;
 use crate::endpoint::{self, DeliveryIds, WebhookEndpoint};
@@ -258,6 +259,7 @@ fn site(daemon: &Daemon<'_>, endpoint: Arc<WebhookEndpoint>, running: Running) -
         .route(endpoint.senders_route())
         .route(endpoint.route())
         .route(running.route(access))
+        .route(commands_route(access))
         .route(ledger.route("/v1/ledger", since, |json| Answer::json(200, json)));
 
     let pages_port = CHART.as_ref().and_then(|chart| chart.pages_port);
@@ -273,6 +275,15 @@ fn site(daemon: &Daemon<'_>, endpoint: Arc<WebhookEndpoint>, running: Running) -
     } else {
         site
     }
+}
+
+fn commands_route(access: &Arc<Access>) -> Route {
+    let shared = access.shared.clone();
+    let answer = move |_| {
+        let state = serde_json::to_string(&*shared.commands()).unwrap_or_default();
+        std::future::ready(Answer::json(200, state))
+    };
+    Route::get(DISCORD_COMMANDS_PATH, answer).guard(access.guard())
 }
 
 /// Refuses all but the pages on this port. Without a token, everybody who reaches the other routes

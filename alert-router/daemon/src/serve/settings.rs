@@ -13,6 +13,7 @@ use gjallarhorn_client::{Client, Settings as ClientSettings};
 use gjallarhorn_engine::{Fault, Policy};
 use gjallarhorn_service::config::ConfigError;
 use gjallarhorn_service::http::WebConfig;
+use gjallarhorn_service::secret::environment;
 use tracing::{error, warn};
 
 use super::boot;
@@ -242,6 +243,10 @@ impl Settings {
         // This is not fatal: without the directory alerts are delivered from memory, and the
         // journal reports the error.
         let _ = std::fs::create_dir_all(&content.config.state_dir);
+        if let Some(commands) = content.config.commands() {
+            let secrets = &credentials.secrets;
+            secrets.read_optional(&commands.token_file(), &environment);
+        }
         Ok(Settings {
             policy: boot::current_policy(&content.config)?,
             content,

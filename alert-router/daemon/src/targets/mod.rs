@@ -10,7 +10,7 @@
 //! and ntfy. Its field in `config/file.rs` makes a kind a key of the file.
 
 mod chat;
-mod form;
+pub(crate) mod form;
 mod section;
 pub mod setup;
 

@@ -130,6 +130,14 @@ impl Setup {
         file
     }
 
+    /// The secret that a file has, or will have after this run.
+    pub fn stored(&self, file: &SecretFile) -> Option<Secret> {
+        let mut planned = self.secrets.iter().rev();
+        let planned = planned.find(|(path, _)| *path == Path::new(&file.to_string()));
+        let planned = planned.map(|(_, secret)| secret.clone());
+        planned.or_else(|| file.read(&environment).ok())
+    }
+
     /// A file in our folder.
     pub fn new_file(&self, name: &str) -> SecretFile {
         SecretFile::new(self.folder.join(name).display().to_string())

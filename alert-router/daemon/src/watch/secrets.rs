@@ -33,10 +33,14 @@ pub(crate) fn start(
         loop {
             tokio::time::sleep(LOOK).await;
             let (looking, shapes) = (secrets.clone(), config.shapes());
-            let (changed, unusable) =
-                spawn_blocking(move || looking.refresh(&shapes, &environment))
-                    .await
-                    .unwrap_or_default();
+            let token = config.commands().map(|section| section.token_file());
+            let look = move || {
+                if let Some(token) = &token {
+                    looking.read_optional(token, &environment);
+                }
+                looking.refresh(&shapes, &environment)
+            };
+            let (changed, unusable) = spawn_blocking(look).await.unwrap_or_default();
 
             // A file that is being rewritten may be empty at one look.
             let is_spoilt =

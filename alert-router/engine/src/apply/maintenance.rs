@@ -71,7 +71,7 @@ impl State {
         let reason = if until > at {
             self.maintenance.insert(host.to_owned(), until);
             // A notice that stands must get the new end.
-            if !order.is_unknown || self.is_maintenance_announced(host) {
+            if !order.is_unknown || self.maintenance_notice(host).is_some() {
                 self.announce_maintenance(context, host, Some(until));
             }
             format!(

@@ -44,7 +44,8 @@ mod webhook;
 pub(crate) use webhook::WATCHDOG;
 
 use crate::commands::Commands;
-use crate::decision::{Decision, DecisionLog};
+use crate::decision::{Decision, DecisionKind, DecisionLog};
+use crate::ending::Ending;
 use crate::event::Event;
 use crate::names::DeliveryId;
 use crate::policy::Policy;
@@ -152,6 +153,13 @@ pub(crate) fn apply(
         Event::FirstMessage { is_owed } => state.owes_first_message = *is_owed,
         Event::TargetGone { target, reason } => state.stop_target(context, target, reason),
         Event::FaultSeen { part, fault } => state.report_fault(context, *part, fault.as_ref()),
+        Event::PartRemoved { part } => {
+            let why = "it is no longer in the configuration";
+            state.end_fault(context, *part, Ending::Removed, why);
+        }
+        Event::Ordered { group, text } => {
+            context.log.record(DecisionKind::Ordered, text).group(group);
+        }
         Event::WasAway { absence } => episode::record_absence(context, absence),
         Event::Clock => state.tick(context),
     }

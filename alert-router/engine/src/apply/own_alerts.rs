@@ -280,20 +280,19 @@ impl State {
         fault: Option<&Fault>,
     ) {
         let Some(fault) = fault else {
-            let open = self.faults_of(part).into_iter();
-            let ids: Vec<GroupId> = open.map(|(id, _)| id.clone()).collect();
-            return self.end_all(
-                context,
-                &ids,
-                Ending::Recovered,
-                "the router sees that it works",
-            );
+            let why = "the router sees that it works";
+            return self.end_fault(context, part, Ending::Recovered, why);
+        };
+        let about = match part {
+            // Two routers share one application in Discord.
+            Part::Commands => part.alertname().to_owned(),
+            // The partner may have the same fault, which is another one.
+            Part::Configuration | Part::Disk => format!("{}/{}", part.alertname(), fault.host),
         };
         let alert = OwnAlert {
             name: part.alertname(),
-            severity: Severity::Critical,
-            // The partner may have the same fault, which is another one.
-            about: format!("{}/{}", part.alertname(), fault.host),
+            severity: part.severity(),
+            about,
             summary: fault.summary.clone(),
             action: fault.action.clone(),
             resolved: fault.over.clone(),
@@ -301,6 +300,19 @@ impl State {
             host: Some(&fault.host),
         };
         self.receive_own_alert(context, &alert, Status::Firing);
+    }
+
+    /// Ends the alert about a part of the router. `why` is for the ledger.
+    pub(super) fn end_fault(
+        &mut self,
+        context: &mut Context<'_>,
+        part: Part,
+        ending: Ending,
+        why: &'static str,
+    ) {
+        let open = self.faults_of(part).into_iter();
+        let ids: Vec<GroupId> = open.map(|(id, _)| id.clone()).collect();
+        self.end_all(context, &ids, ending, why);
     }
 
     /// Says until when a host is under maintenance, or with `None` that it no longer is.
@@ -325,9 +337,10 @@ impl State {
         }
     }
 
-    pub(super) fn is_maintenance_announced(&self, host: &str) -> bool {
-        let notice = self.own_group(&maintenance(host, "").about);
-        notice.is_some_and(|(_, group)| group.firing().next().is_some())
+    /// The group of the notice of a maintenance that stands.
+    pub(crate) fn maintenance_notice(&self, host: &str) -> Option<&GroupId> {
+        let (id, group) = self.own_group(&maintenance(host, "").about)?;
+        group.firing().next().map(|_| id)
     }
 
     /// New alerts were refused, because there is no room for them.

@@ -1,4 +1,4 @@
-//! A person has reacted to a message, or has taken that back.
+//! A person has reacted to a message or pressed the button 🔕, or has taken that back.
 
 use std::time::Duration;
 
@@ -27,7 +27,9 @@ impl State {
     ) {
         self.reaction_targets = targets.to_vec();
         // Nobody could take these back.
-        self.end_mutes(context, |_, message| !targets.contains(&message.target));
+        self.end_mutes(context, |_, message| {
+            message.id != WatchedMessage::BUTTON && !targets.contains(&message.target)
+        });
     }
 
     /// Applies what has happened to a message.
@@ -44,6 +46,7 @@ impl State {
                 self.end_mutes(context, |_, watched| watched.id == *message);
                 self.update_message(context, message, |message| message.is_over = true);
             }
+            ReactionChange::Muted(group, seen) => self.mute_by_button(context, group, seen),
             ReactionChange::Unmuted(group) => self.end_mutes(context, |id, _| id == group),
         }
     }
@@ -55,22 +58,31 @@ impl State {
         message: &str,
         update: impl FnOnce(&mut WatchedMessage),
     ) -> Option<GroupId> {
-        let place = |group: &Group| {
-            group
-                .watched
-                .iter()
-                .position(|watched| watched.id == message)
-        };
-        let (id, index) = self
-            .groups
-            .iter()
-            .find_map(|(id, group)| Some((id.clone(), place(group)?)))?;
-        self.update_group(context.policy, &id, |group| {
-            let message = &mut group.watched[index];
-            message.version = next_version(message.version, context.at);
-            update(message);
-        });
+        let id = self.group_of_message(message)?;
+        self.update_watched(context, &id, message, update);
         Some(id)
+    }
+
+    fn group_of_message(&self, message: &str) -> Option<GroupId> {
+        let has_it = |group: &Group| group.watched.iter().any(|watched| watched.id == message);
+        let (id, _) = self.groups.iter().find(|(_, group)| has_it(group))?;
+        Some(id.clone())
+    }
+
+    /// Changes a message of this group. The buttons of all groups have the same id.
+    fn update_watched(
+        &mut self,
+        context: &Context<'_>,
+        id: &GroupId,
+        message: &str,
+        update: impl FnOnce(&mut WatchedMessage),
+    ) {
+        self.update_group(context.policy, id, |group| {
+            if let Some(message) = group.watched.iter_mut().find(|one| one.id == message) {
+                message.version = next_version(message.version, context.at);
+                update(message);
+            }
+        });
     }
 
     fn add_reaction(
@@ -80,19 +92,19 @@ impl State {
         silences: &[ReactionSilence],
     ) {
         let mut is_new = false;
-        self.update_message(context, &new.message, |message| {
+        let id = self.update_message(context, &new.message, |message| {
             is_new = message.reactions.insert(new.reaction) && !message.is_over;
             message.silences.extend_from_slice(silences);
         });
         // Silences become a mute once they are ended.
-        if !is_new || !silences.is_empty() {
+        let Some(id) = id.filter(|_| is_new && silences.is_empty()) else {
             return;
-        }
+        };
         let effect = match new.reaction {
             Reaction::Acknowledge => self.acknowledge_seen(context, new),
             Reaction::Silence => {
                 let until = context.at.after(LONGEST_MUTE);
-                self.mute(context, &new.message, &new.seen, until)
+                self.mute(context, &id, &new.message, &new.seen, until)
             }
         };
         if let Some(effect) = effect {
@@ -125,22 +137,40 @@ impl State {
     fn mute(
         &mut self,
         context: &mut Context<'_>,
+        id: &GroupId,
         message: &str,
         seen: &Firings,
         until: Timestamp,
     ) -> Option<String> {
-        let id = self.update_message(context, message, |_| {})?;
-        let mute = self.groups.get(&id)?.new_mute(seen, until)?;
-        self.update_message(context, message, |message| message.mute = Some(mute));
-        let group = self.groups.get(&id)?;
+        let mute = self.groups.get(id)?.new_mute(seen, until)?;
+        self.update_watched(context, id, message, |message| message.mute = Some(mute));
+        let group = self.groups.get(id)?;
         let until = day_and_time(until, context.at, &context.policy.zone);
         let effect = if group.episode.open && group.muted_until().is_none() {
             format!("some alerts are muted until {until}. The others are not")
         } else {
             format!("muted until it is fixed, or until {until}")
         };
-        self.record_mute(context, &id, effect.clone());
+        self.record_mute(context, id, effect.clone());
         Some(effect)
+    }
+
+    /// Mutes all alerts of a group that fire, unless they have changed since the person saw them.
+    fn mute_by_button(&mut self, context: &mut Context<'_>, id: &GroupId, digest: &str) {
+        let group = self.groups.get(id);
+        let Some(group) = group.filter(|one| one.episode.open && one.firing_digest() == digest)
+        else {
+            return;
+        };
+        let seen: Firings = group.firing().map(TrackedAlert::firing_id).collect();
+
+        // No target has the empty name, so nobody asks for the reactions to this one.
+        let (target, name) = (TargetName(String::new()), WatchedMessage::BUTTON);
+        let button = WatchedMessage::new(target, name, false, Firings::new());
+        self.update_group(context.policy, id, |group| {
+            watched::insert(&mut group.watched, &button);
+        });
+        self.mute(context, id, name, &seen, context.at.after(LONGEST_MUTE));
     }
 
     /// Ends the mutes of some messages.
@@ -162,13 +192,11 @@ impl State {
             self.update_group(context.policy, &group, |group| {
                 group.release(context.at, |group, alert| group.mute_of(alert).is_some());
             });
-            let id = self.update_message(context, &message, |message| {
+            self.update_watched(context, &group, &message, |message| {
                 message.mute = None;
                 message.confirmation = Some("🔕 no longer holds".to_owned());
             });
-            if let Some(id) = id {
-                self.record_mute(context, &id, "a 🔕 no longer holds".to_owned());
-            }
+            self.record_mute(context, &group, "a 🔕 no longer holds".to_owned());
         }
     }
 
@@ -209,16 +237,16 @@ impl State {
         ended: &[ReactionSilence],
     ) {
         let mut stands = false;
-        self.update_message(context, message, |message| {
+        let id = self.update_message(context, message, |message| {
             message.silences.retain(|silence| !ended.contains(silence));
             stands = message.reactions.contains(&Reaction::Silence) && !message.is_over;
         });
-        if stands
+        if let Some(id) = id.filter(|_| stands)
             && let Some(until) = ended.iter().map(|silence| silence.until).max()
             && until > context.at
         {
             let seen = ended.iter().map(|silence| silence.firing).collect();
-            self.mute(context, message, &seen, until);
+            self.mute(context, &id, message, &seen, until);
         }
     }
 }
@@ -244,19 +272,8 @@ impl Group {
             _ if !self.episode.open => self.alerts.iter().map(TrackedAlert::firing_id).collect(),
             _ => self.firings_at(notified.revision),
         };
-        let message = WatchedMessage {
-            target: notification.attempt.target.clone(),
-            id: id.to_owned(),
-            version: 0,
-            is_main: notification.main_message,
-            is_over: false,
-            shown,
-            reactions: [].into(),
-            acknowledged: Firings::new(),
-            mute: None,
-            silences: Vec::new(),
-            confirmation: None,
-        };
+        let target = notification.attempt.target.clone();
+        let message = WatchedMessage::new(target, id, notification.main_message, shown);
         watched::insert(&mut self.watched, &message);
     }
 

@@ -105,6 +105,9 @@ pub enum ReactionChange {
     SilencesEnded(String, Vec<ReactionSilence>),
     /// The message with this id no longer exists.
     Deleted(String),
+    /// A person has pressed the button 🔕 of this group. It mutes the alerts that fire, if they
+    /// still have this [`crate::GroupDetails::firing_digest`].
+    Muted(GroupId, String),
     /// A person has ended the mutes of this group on its page.
     Unmuted(GroupId),
 }
@@ -127,7 +130,7 @@ pub(crate) struct MutedAlert {
     pub(crate) ended_at: Option<Timestamp>,
 }
 
-/// A message whose reactions are read. Two routers tell each other of these.
+/// A message whose reactions are read, or the button 🔕. Two routers tell each other of these.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct WatchedMessage {
     pub(crate) target: TargetName,
@@ -148,4 +151,27 @@ pub(crate) struct WatchedMessage {
     #[serde(default)]
     pub(crate) silences: Vec<ReactionSilence>,
     pub(crate) confirmation: Option<String>,
+}
+
+impl WatchedMessage {
+    /// The id that the button has in place of a message. It is longer than the id of any message,
+    /// so it counts as the newest, and is kept.
+    pub(crate) const BUTTON: &str = "the button of the alert's page";
+
+    /// One without reactions.
+    pub(crate) fn new(target: TargetName, id: &str, is_main: bool, shown: Firings) -> Self {
+        Self {
+            target,
+            id: id.to_owned(),
+            version: 0,
+            is_main,
+            is_over: false,
+            shown,
+            reactions: BTreeSet::new(),
+            acknowledged: Firings::new(),
+            mute: None,
+            silences: Vec::new(),
+            confirmation: None,
+        }
+    }
 }

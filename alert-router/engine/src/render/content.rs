@@ -76,6 +76,8 @@ pub(super) struct Content {
     pub(super) note: Option<String>,
     /// How to react to the message.
     pub(super) hint: Option<&'static str>,
+    /// Whether Discord names the command that shows the alert.
+    pub(super) points_to_command: bool,
     /// The headings and lines of a report.
     pub(super) sections: Vec<(String, Vec<String>)>,
     pub(super) zone: Zone,

@@ -55,7 +55,7 @@ pub struct GroupDetails {
     pub alerts: Vec<AlertDetails>,
     /// How many more alerts it has.
     pub more_alerts: usize,
-    /// Changes whenever another set of alerts fires.
+    /// Changes whenever another set of alerts fires, or one of them names another disk or node.
     pub firing_digest: String,
     /// What happened, the oldest first.
     pub timeline: Vec<(Timestamp, String)>,
@@ -152,11 +152,6 @@ pub(crate) fn details(state: &State, group: &Group, policy: &Policy) -> GroupDet
             &alert.key,
         )
     });
-    let mut firing: Vec<&str> = group
-        .firing()
-        .map(|alert| alert.key.fingerprint.as_str())
-        .collect();
-    firing.sort_unstable();
     GroupDetails {
         episode: group.episode.number,
         text: if group.episode.open {
@@ -192,7 +187,7 @@ pub(crate) fn details(state: &State, group: &Group, policy: &Policy) -> GroupDet
             .take(MAX_ALERTS)
             .map(|alert| alert_details(alert, hold_of(alert), policy))
             .collect(),
-        firing_digest: hash(firing),
+        firing_digest: group.firing_digest(),
         timeline: group
             .timeline
             .entries

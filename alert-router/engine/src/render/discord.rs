@@ -32,6 +32,8 @@ const MAX_TEXT_LIST: usize = 1700;
 const MAX_FILE: usize = 7 << 20;
 /// The most roles, and the most users, that one message mentions.
 const MAX_MENTIONS: usize = 20;
+/// The way to an alert that needs no connection to the router.
+const COMMAND: &str = "Away from home: /alert";
 
 /// Renders the message.
 pub(super) fn render(
@@ -158,7 +160,10 @@ fn text(
             MAX_TEXT_LIST.saturating_sub(used),
         ));
     }
-    let text = lines.join("\n");
+    let mut text = lines.join("\n");
+    if content.points_to_command && !has_embed && units(&text) + 2 * units(COMMAND) < MAX_TEXT {
+        text = format!("{text}\n-# {COMMAND}");
+    }
     match content.hint {
         // Small print. The router replaces this line to confirm a reaction, so there must be room
         // for a longer one.
@@ -208,7 +213,8 @@ fn description(content: &Content) -> (String, bool) {
         .map(|text| escape::discord(text))
         .collect::<Vec<_>>()
         .join("\n");
-    let hint = content.hint.unwrap_or_default().to_owned();
+    let hints = [content.hint, content.points_to_command.then_some(COMMAND)];
+    let hint = Vec::from_iter(hints.into_iter().flatten()).join("\n");
     let used: usize = parts
         .iter()
         .chain([&timeline, &omissions, &hint])

@@ -28,7 +28,7 @@ pub(super) const fn mark(severity: Severity) -> &'static str {
 }
 
 /// The mark of alerts that are silenced or muted.
-const SUPPRESSED: &str = "⏸️";
+pub(super) const SUPPRESSED: &str = "⏸️";
 /// The mark of a resolved alert.
 pub(super) const RESOLVED: &str = "✅";
 /// The mark of an alert without fresh data.

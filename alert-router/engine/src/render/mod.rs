@@ -6,7 +6,8 @@
 //! group for its page. `escape` escapes text for Discord, and the template `mail.html` for a mail.
 //!
 //! `unknown` has the words for an alert without data, `age` those for an old text, `muted` lists
-//! what does not ring, and `report` lays out the weekly report.
+//! what does not ring, and `report` lays out the weekly report. `markup` escapes the answers to
+//! commands in Discord.
 
 mod action;
 mod age;
@@ -23,6 +24,7 @@ mod infos;
 mod line;
 pub(crate) mod links;
 mod mail;
+pub mod markup;
 mod message;
 pub(crate) mod muted;
 mod push;
@@ -75,6 +77,14 @@ impl Draft {
             content,
             mentions,
         }
+    }
+
+    /// The same for a router whose commands work in Discord. A message about a fault then names one.
+    #[must_use]
+    pub fn with_commands(mut self) -> Self {
+        let content = &mut self.content;
+        content.points_to_command = !content.resolved && content.severity > Severity::Info;
+        self
     }
 
     /// The first line, as plain text.

@@ -4,7 +4,7 @@ use super::content::Content;
 use super::discord::{self, escape_and_cut};
 use super::line::{self, MAX_LINE};
 use super::message::{Attachment, DiscordMessage, Embed, Field, MailMessage};
-use super::{escape, mail};
+use super::{escape, mail, markup};
 use crate::policy::Severity;
 use crate::text::{clean, cut};
 
@@ -29,11 +29,7 @@ impl Report {
         sees_all: bool,
         footer: &str,
     ) -> Self {
-        let mark = match worst {
-            Some(severity) => line::mark(severity),
-            None if sees_all => line::RESOLVED,
-            None => line::UNKNOWN,
-        };
+        let mark = markup::mark(worst, sees_all);
         Self(Content {
             line: line::with_mark(mark, &clean(text)),
             subject: clean(text),

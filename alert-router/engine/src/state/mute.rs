@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use super::{Group, TrackedAlert};
-use crate::names::alert_hash;
+use crate::names::{alert_hash, hash};
 use crate::policy::Severity;
 use crate::reaction::{Firings, Mute, MutedAlert};
 use crate::subject::Subject;
@@ -64,6 +64,13 @@ impl Group {
             return None;
         }
         Some(Mute { until, alerts })
+    }
+
+    /// Changes whenever another set of alerts fires, or one of them names another disk or node.
+    pub(crate) fn firing_digest(&self) -> String {
+        let part = |alert: &TrackedAlert| format!("{} {}", alert.key.fingerprint, alert.subject());
+        let parts: BTreeSet<String> = self.firing().map(part).collect();
+        hash(parts.iter().map(String::as_str))
     }
 
     pub(crate) fn mutes(&self) -> impl Iterator<Item = &Mute> {

@@ -28,7 +28,8 @@ pub(super) fn look(
         &config.state_dir,
     );
     let secrets = config.secret_files();
-    let mut files: Vec<PathBuf> = secrets
+    let mut files: Vec<PathBuf> = config
+        .all_secret_files()
         .iter()
         .map(|secret| secret.to_string().into())
         .collect();

@@ -12,6 +12,7 @@
 mod alert_settings;
 mod alertmanager;
 mod chain;
+mod discord_commands;
 mod fetched;
 mod files;
 mod finding;
@@ -188,6 +189,9 @@ fn look(
                 [heartbeat::check(section, credentials).await.into()],
             );
         }
+        let web_config = options.web_config.as_deref();
+        let commands = discord_commands::look(config, credentials, web_config).await;
+        tally.say("commands", commands);
         tally.say("partner", partner::look(config, credentials).await);
         tally.say(
             "machine",

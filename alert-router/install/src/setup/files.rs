@@ -73,7 +73,7 @@ pub(super) fn config_file(path: &Path, text: Option<String>) -> Result<File> {
 /// Adds to a plan that the service can read the configuration, and the secrets in its folder. After
 /// a restore, the number of their group may be that of another machine.
 pub(super) fn readable(mut files: Vec<File>, path: &Path, config: &Config) -> Result<Vec<File>> {
-    let secrets = config.secret_files().into_iter();
+    let secrets = config.all_secret_files().into_iter();
     let secrets = secrets.map(|file| PathBuf::from(file.to_string()));
     for own in secrets
         .filter(|secret| secret.parent() == path.parent())

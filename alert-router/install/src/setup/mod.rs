@@ -12,6 +12,7 @@
 //! which sections of the router's file are changed, and `gjallarhorn_setup` how any file is.
 
 mod alertmanager;
+mod discord_commands;
 mod files;
 mod first_target;
 mod host;
@@ -61,6 +62,7 @@ pub fn run(options: &Options, flags: &SetupOptions) -> ExitCode {
     let Some(old) = read_config(&files::source(&path)) else {
         return WRONG.into();
     };
+    let token = discord_commands::token(&old);
     let done = match (flags.undo, flags.names_hosts()) {
         (true, true) => {
             print(
@@ -74,7 +76,7 @@ pub fn run(options: &Options, flags: &SetupOptions) -> ExitCode {
         (false, false) if is_set_up(&path) => mend(&path, &old, options, flags),
         (false, false) => set_up(&path, &old, options, flags, false),
     };
-    exit_code(done)
+    exit_code(done.and_then(|()| discord_commands::prove(&path, token.as_ref(), options, flags)))
 }
 
 impl SetupOptions {
@@ -121,6 +123,7 @@ fn set_up(
     let mut new = old.clone();
     let mut setup = Setup::new(path, !flags.yes);
     questions::ask_all(&mut new, &mut setup, options, flags)?;
+    discord_commands::ask(&mut new, &mut setup, flags)?;
     if setup.asks {
         offers::ask(path, &mut new)?;
     }
@@ -149,11 +152,11 @@ fn undo(path: &Path, old: &Config, flags: &SetupOptions) -> Result<()> {
     let edited = change(&text, old, &kept);
     let rest = Some(offers::remove(&edited.text)).filter(|rest| rest != HEADER && path.exists());
     let mut changes = vec![files::config_file(path, rest)?];
-    let in_use = kept.secret_files();
-    let is_own = |file: &&&SecretFile| {
+    let in_use = kept.all_secret_files();
+    let is_own = |file: &&SecretFile| {
         Path::new(&file.to_string()).parent() == path.parent() && !in_use.contains(*file)
     };
-    for file in old.secret_files().iter().filter(is_own) {
+    for file in old.all_secret_files().iter().filter(is_own) {
         changes.push(File::new(
             file.to_string().as_ref(),
             Kind::Secret,

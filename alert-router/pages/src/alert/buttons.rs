@@ -1,4 +1,4 @@
-//! What the buttons on the page of an alert do.
+//! What the buttons of an alert do, on its page and in Discord.
 
 use std::time::Duration;
 
@@ -12,15 +12,36 @@ use crate::Controls;
 use crate::mute::silences;
 
 /// The silences to choose from: the value of the button, its label, and the hours.
-pub(super) const SILENCES: [(&str, &str, u64); 3] = [
+pub(crate) const SILENCES: [(&str, &str, u64); 3] = [
     ("4h", "4 hours", 4),
     ("1d", "1 day", 24),
     ("1w", "1 week", 7 * 24),
 ];
 
+/// The value and the label of each other button.
+const OTHERS: [(&str, &str); 5] = [ACKNOWLEDGE, UNACKNOWLEDGE, MUTE, UNMUTE, UNSILENCE];
+pub(super) const ACKNOWLEDGE: (&str, &str) = ("ack", "I'm on it");
+pub(super) const UNACKNOWLEDGE: (&str, &str) = ("unack", "Undo \"I'm on it\"");
+pub(super) const MUTE: (&str, &str) = ("mute", "🔕 Until it is fixed");
+pub(super) const UNMUTE: (&str, &str) = ("unmute", "Undo the 🔕");
+pub(super) const UNSILENCE: (&str, &str) = ("unsilence", "Undo the silence");
+
+/// What the button with this value says, where it stands alone.
+pub(crate) fn label(button: &str) -> String {
+    let silence = SILENCES.iter().find(|(value, ..)| *value == button);
+    match silence {
+        Some((_, time, _)) => format!("Silence {time}"),
+        None => OTHERS
+            .iter()
+            .find(|(value, _)| *value == button)
+            .map_or("an unknown button", |(_, label)| label)
+            .to_owned(),
+    }
+}
+
 /// Does what the button with this value says. `seen` is the digest of the alerts that fired when
 /// its page was made. The error is a sentence for the person.
-pub(super) async fn press(
+pub(crate) async fn press(
     controls: &Controls,
     alertmanagers: Option<&Alertmanagers>,
     found: &Found,
@@ -29,7 +50,7 @@ pub(super) async fn press(
     seen: &str,
 ) -> Result<()> {
     ensure!(
-        !found.is_own() || ["ack", "unack", "unmute"].contains(&button),
+        !found.is_own() || ["ack", "unack", "mute", "unmute"].contains(&button),
         "The router's own alerts cannot be silenced"
     );
     let event = match button {
@@ -63,12 +84,16 @@ pub(super) async fn press(
                     .is_some_and(|now| now.firing_digest == seen);
                 ensure!(
                     is_same,
-                    "The alerts have changed since you opened the page. Look at them, and press again"
+                    "The alerts have changed since they were shown to you. Look at them, and press again"
                 );
                 engine.firing_labels(&group)
             };
             if button == "ack" {
                 Event::Acknowledged { group }
+            } else if button == "mute" {
+                Event::Reacted {
+                    change: ReactionChange::Muted(group, seen.to_owned()),
+                }
             } else {
                 let (.., hours) = SILENCES
                     .iter()

@@ -20,16 +20,16 @@ use crate::facts::problems::without_advice;
 
 /// An episode as a request names it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Address {
-    pub(super) group: GroupId,
-    pub(super) episode: u64,
+pub(crate) struct Address {
+    pub(crate) group: GroupId,
+    pub(crate) episode: u64,
     /// The event that began it. The history names it, because a group that was forgotten counts its
     /// episodes anew.
-    pub(super) seq: Option<i64>,
+    pub(crate) seq: Option<i64>,
 }
 
 impl Address {
-    pub(super) fn parse(group: &str, episode: &str, head: &Head) -> Option<Address> {
+    pub(crate) fn parse(group: &str, episode: &str, head: &Head) -> Option<Address> {
         let is_id = (1..=32).contains(&group.len())
             && group.bytes().all(|byte| byte.is_ascii_alphanumeric());
         let seq = head.query("seq").and_then(|seq| seq.parse().ok());
@@ -42,7 +42,7 @@ impl Address {
 }
 
 /// The number of the latest episode of a group.
-pub(super) async fn latest(group: &str, shared: &Shared, ledger: &LedgerReader) -> Option<u64> {
+pub(crate) async fn latest(group: &str, shared: &Shared, ledger: &LedgerReader) -> Option<u64> {
     let group = GroupId(group.to_owned());
     if let Some(live) = shared.engine().details(&group) {
         return Some(live.episode);
@@ -63,24 +63,24 @@ fn recorded(directory: &Path, address: &Address) -> Result<Option<(Record, bool)
 
 /// What is known of an episode.
 #[derive(Debug)]
-pub(super) struct Found {
+pub(crate) struct Found {
     /// As the engine has it now.
-    pub(super) live: Option<GroupDetails>,
+    pub(crate) live: Option<GroupDetails>,
     /// As the ledger has it.
-    pub(super) recorded: Option<Record>,
+    pub(crate) recorded: Option<Record>,
     /// Its alerts: those of `live`, or of the webhooks that brought them.
-    pub(super) alerts: Vec<AlertDetails>,
+    pub(crate) alerts: Vec<AlertDetails>,
     /// Its group, while it fires.
-    pub(super) firing: Option<FiringGroup>,
+    pub(crate) firing: Option<FiringGroup>,
     /// The group that explains it.
-    pub(super) cause: Option<FiringGroup>,
+    pub(crate) cause: Option<FiringGroup>,
     /// The groups that it explains.
-    pub(super) consequences: Vec<FiringGroup>,
+    pub(crate) consequences: Vec<FiringGroup>,
 }
 
 impl Found {
     /// Looks for an episode. One that fires is found even if the ledger cannot be read.
-    pub(super) async fn at(
+    pub(crate) async fn at(
         address: &Address,
         shared: &Shared,
         ledger: &LedgerReader,
@@ -131,29 +131,29 @@ impl Found {
         })
     }
 
-    /// The alert that the request has chosen, or the main one.
-    pub(super) fn chosen(&self, head: &Head) -> Option<&AlertDetails> {
+    /// The alert with this id, or the main one.
+    pub(crate) fn chosen(&self, id: Option<&str>) -> Option<&AlertDetails> {
         self.alerts
             .iter()
-            .find(|alert| Some(alert.id.as_str()) == head.query("alert"))
+            .find(|alert| Some(alert.id.as_str()) == id)
             .or(self.alerts.first())
     }
 
     /// Its row in the history, if that has its end and the engine knows of no return.
-    pub(super) fn ended(&self) -> Option<&Episode> {
+    pub(crate) fn ended(&self) -> Option<&Episode> {
         let episode = &self.recorded.as_ref()?.episode;
         let is_closed = self.live.iter().all(|live| live.ended_at.is_some());
         Some(episode).filter(|episode| is_closed && episode.ended_ms.is_some())
     }
 
     /// What the engine adds to its story, until the ledger has its end.
-    pub(super) fn present(&self, group: &GroupId) -> Option<Live> {
+    pub(crate) fn present(&self, group: &GroupId) -> Option<Live> {
         let live = self.live.as_ref().filter(|_| self.ended().is_none())?;
         Some(Live::of(group, live, self.firing.as_ref()))
     }
 
     /// When it ended.
-    pub(super) fn ended_at(&self) -> Option<Timestamp> {
+    pub(crate) fn ended_at(&self) -> Option<Timestamp> {
         match self.ended() {
             Some(episode) => episode.ended_ms.map(Timestamp),
             None => self.live.as_ref()?.ended_at,
@@ -161,7 +161,7 @@ impl Found {
     }
 
     /// The labels of all its alerts.
-    pub(super) fn labels(&self) -> Vec<Labels> {
+    pub(crate) fn labels(&self) -> Vec<Labels> {
         self.alerts
             .iter()
             .map(|alert| alert.subject.labels.clone())
@@ -169,12 +169,12 @@ impl Found {
     }
 
     /// Whether a person works on it.
-    pub(super) fn is_acknowledged(&self) -> bool {
+    pub(crate) fn is_acknowledged(&self) -> bool {
         self.firing.as_ref().is_some_and(|group| group.acknowledged)
     }
 
     /// Whether the router itself raised it. Alertmanager cannot silence those.
-    pub(super) fn is_own(&self) -> bool {
+    pub(crate) fn is_own(&self) -> bool {
         self.live.as_ref().is_some_and(|live| live.is_own)
     }
 }

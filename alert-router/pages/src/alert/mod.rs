@@ -13,15 +13,15 @@
 //! `find` looks the episode up, `silenced` its silences, `view` makes the HTML, and `buttons` does
 //! what is pressed.
 
-mod buttons;
-mod find;
+pub(crate) mod buttons;
+pub(crate) mod find;
 mod silenced;
-mod view;
+pub(crate) mod view;
 
 use std::sync::Arc;
 use std::time::Duration;
 
-use gjallarhorn_engine::{Action, ActionLinks};
+use gjallarhorn_engine::{Action, ActionLinks, AlertDetails, GroupId};
 use gjallarhorn_service::http::{Answer, Head, Request, Route};
 
 pub(crate) use crate::facts::problems::ALERT_PATH as PATH;
@@ -34,7 +34,7 @@ use gjallarhorn_daemon::access::LOGIN_PATH;
 use gjallarhorn_daemon::access::key::ACTIONS_PATH;
 use gjallarhorn_daemon::access::{field, redirect};
 use gjallarhorn_daemon::api::alertmanager::Alertmanagers;
-use gjallarhorn_daemon::explain::{Story, pending_ms};
+use gjallarhorn_daemon::explain::pending_ms;
 use gjallarhorn_daemon::ledger::reader::LedgerReader;
 use gjallarhorn_daemon::secrets::Secrets;
 use silenced::Silenced;
@@ -74,8 +74,8 @@ struct Visit {
 impl AlertPages {
     /// The routes. They must come before those of the other signed links.
     #[must_use]
-    pub(crate) fn routes(self) -> Vec<Route> {
-        let pages = Arc::new(self);
+    pub(crate) fn routes(self: Arc<Self>) -> Vec<Route> {
+        let pages = self;
         let routes = |path: String| {
             let (shown, posted) = (pages.clone(), pages.clone());
             [
@@ -202,38 +202,49 @@ impl AlertPages {
             (false, true) => Rights::Act(Some(access.form_ticket())),
             (false, false) => Rights::LogIn(format!("{LOGIN_PATH}{path}?{query}")),
         };
-        let alert = found.chosen(head);
+        let alert = found.chosen(head.query("alert"));
         let graph =
             alert.filter(|alert| self.graphs.is_some() && charts::find(&alert.subject).is_some());
         let graph = graph
             .map(|alert| format!("{}{path}{GRAPH}?{query}alert={}", shared.prefix(), alert.id));
-        let can_silence = self.alertmanagers.is_some() && !found.is_own();
-        let (silences, pending_ms) = tokio::join!(self.silences(found), self.pending_ms(found));
 
-        let live = found.present(&address.group);
-        let story = Story {
-            record: found.recorded.as_ref(),
-            live: live.as_ref(),
-            pending_ms,
-        };
         let page = Page {
-            found,
-            story,
-            alert,
             rights,
-            can_silence,
-            silences,
             signed_close: (access.key.as_ref())
                 .and_then(|key| key.sibling(head.path(), Action::Close.word(), shared.clock.now())),
             failure,
             graph,
             query,
-            now: shared.clock.now(),
+            ..self.view(found, &address.group, alert).await
         };
         let html = self
             .secrets
             .scrub(&frame(page.title(), PATH, false, &page.to_string()));
         crate::with_policy(status, html, POLICY)
+    }
+
+    /// What is shown of an episode, for a reader who may press its buttons.
+    pub(crate) async fn view<'a>(
+        &self,
+        found: &'a Found,
+        group: &GroupId,
+        alert: Option<&'a AlertDetails>,
+    ) -> Page<'a> {
+        let (silences, pending_ms) = tokio::join!(self.silences(found), self.pending_ms(found));
+        Page {
+            found,
+            present: found.present(group),
+            pending_ms,
+            alert,
+            rights: Rights::Act(None),
+            can_silence: self.alertmanagers.is_some() && !found.is_own(),
+            silences,
+            signed_close: None,
+            failure: None,
+            graph: None,
+            query: String::new(),
+            now: self.controls.shared.clock.now(),
+        }
     }
 
     async fn silences(&self, found: &Found) -> Option<Silenced> {
@@ -253,7 +264,10 @@ impl AlertPages {
         let png = async {
             self.graphs
                 .as_ref()?
-                .png(&found.chosen(head)?.subject, found.ended_at())
+                .png(
+                    &found.chosen(head.query("alert"))?.subject,
+                    found.ended_at(),
+                )
                 .await
         };
         png.await

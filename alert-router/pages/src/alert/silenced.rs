@@ -10,18 +10,18 @@ use crate::facts::muted::how_to_end;
 
 /// What Alertmanager says.
 #[derive(Debug)]
-pub(super) struct Silenced {
+pub(crate) struct Silenced {
     /// For each alert, the end of its last silence.
-    pub(super) ends: Vec<Option<Timestamp>>,
+    pub(crate) ends: Vec<Option<Timestamp>>,
     /// Whether the page can end one.
-    pub(super) has_own: bool,
+    pub(crate) has_own: bool,
     /// How to end each that somebody has made in Alertmanager.
-    pub(super) foreign: BTreeSet<String>,
+    pub(crate) foreign: BTreeSet<String>,
 }
 
 impl Silenced {
     /// `None` if Alertmanager does not answer.
-    pub(super) async fn ask(alertmanagers: &Alertmanagers, alerts: &[Labels]) -> Option<Silenced> {
+    pub(crate) async fn ask(alertmanagers: &Alertmanagers, alerts: &[Labels]) -> Option<Silenced> {
         let (own, all) = tokio::join!(
             alertmanagers.silenced_until(alerts),
             alertmanagers.with_silences()

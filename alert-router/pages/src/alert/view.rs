@@ -2,12 +2,13 @@
 
 use askama::Template;
 use gjallarhorn_daemon::accept;
+use gjallarhorn_daemon::control::present::Live;
 use gjallarhorn_daemon::explain::Story;
 use gjallarhorn_daemon::ledger::episodes::Episode;
 use gjallarhorn_daemon::time::{ago, day_and_time, formatted};
 use gjallarhorn_engine::{AlertDetails, Held, Severity, Standing, Suppression, Timestamp, Why};
 
-use super::buttons::SILENCES;
+use super::buttons::{ACKNOWLEDGE, MUTE, SILENCES, UNACKNOWLEDGE, UNMUTE, UNSILENCE};
 use super::find::Found;
 use super::silenced::Silenced;
 use crate::facts::problems::{page_path, without_mark};
@@ -18,7 +19,7 @@ use crate::runbooks::{self, Filled, Values};
 const MAX_LISTED: usize = 20;
 
 /// What the reader of the page may do.
-pub(super) enum Rights {
+pub(crate) enum Rights {
     /// Press the buttons, with this hidden field. A signed link needs none.
     Act(Option<String>),
     /// Log in at this path.
@@ -27,30 +28,33 @@ pub(super) enum Rights {
 
 #[derive(Template)]
 #[template(path = "alert/page.html")]
-pub(super) struct Page<'a> {
-    pub(super) found: &'a Found,
-    pub(super) story: Story<'a>,
+pub(crate) struct Page<'a> {
+    pub(crate) found: &'a Found,
+    /// What the engine adds to its story.
+    pub(crate) present: Option<Live>,
+    /// For how long the fault was seen before its alert fired.
+    pub(crate) pending_ms: Option<i64>,
     /// The alert whose texts, graph and runbook are shown.
-    pub(super) alert: Option<&'a AlertDetails>,
-    pub(super) rights: Rights,
+    pub(crate) alert: Option<&'a AlertDetails>,
+    pub(crate) rights: Rights,
     /// Whether the router has an Alertmanager to make silences in.
-    pub(super) can_silence: bool,
+    pub(crate) can_silence: bool,
     /// `None` if Alertmanager has not answered.
-    pub(super) silences: Option<Silenced>,
+    pub(crate) silences: Option<Silenced>,
     /// The signed link to the page that closes it, for a reader with a signed link.
-    pub(super) signed_close: Option<String>,
+    pub(crate) signed_close: Option<String>,
     /// Why a button has failed.
-    pub(super) failure: Option<String>,
+    pub(crate) failure: Option<String>,
     /// The URL of the graph.
-    pub(super) graph: Option<String>,
+    pub(crate) graph: Option<String>,
     /// The part of the query that links to the other alerts of the episode keep.
-    pub(super) query: String,
-    pub(super) now: Timestamp,
+    pub(crate) query: String,
+    pub(crate) now: Timestamp,
 }
 
 impl Page<'_> {
     /// What is or was wrong.
-    pub(super) fn title(&self) -> &str {
+    pub(crate) fn title(&self) -> &str {
         // The engine's last text may have the value of the recovery.
         if let Some(episode) = self.found.ended() {
             return &episode.text;
@@ -64,8 +68,16 @@ impl Page<'_> {
             .unwrap_or_default()
     }
 
+    fn story(&self) -> Story<'_> {
+        Story {
+            record: self.found.recorded.as_ref(),
+            live: self.present.as_ref(),
+            pending_ms: self.pending_ms,
+        }
+    }
+
     /// The class of its colour, and its state in words.
-    fn state(&self) -> (&'static str, String) {
+    pub(crate) fn state(&self) -> (&'static str, String) {
         if let Some(episode) = self.found.ended() {
             return self.recorded_state(episode);
         }
@@ -176,8 +188,84 @@ impl Page<'_> {
         until.filter(|until| *until > self.now)
     }
 
+    fn has_silence(&self) -> bool {
+        self.silenced_until().is_some() || self.silenced_alerts().is_some()
+    }
+
+    /// A sentence for each thing that a person has done to mute it. Its first part is stressed, and
+    /// the second may have a command in backticks.
+    pub(crate) fn mutes(&self) -> Vec<(String, String)> {
+        let time = |until: Timestamp| day_and_time(&until, &self.now);
+        let mut all = Vec::new();
+        if let Some(until) = self.silenced_until() {
+            let rest = ", also if it ends and fires again.".to_owned();
+            all.push((format!("Silenced until {}", time(until)), rest));
+        } else if let Some((count, until)) = self.silenced_alerts() {
+            let (alerts, verb) = (
+                self.found.alerts.len(),
+                if count == 1 { "is" } else { "are" },
+            );
+            let some = format!("{count} of its {alerts} alerts {verb} silenced");
+            all.push((some, format!(" until {}.", time(until))));
+        }
+
+        let foreign = self.foreign_silences();
+        for how in &foreign {
+            all.push((
+                String::new(),
+                format!("Somebody else has silenced it. End that {how}."),
+            ));
+        }
+        if foreign.is_empty() && self.has_silence() && !self.can_unsilence() {
+            all.push((String::new(), "End the silence in Alertmanager.".to_owned()));
+        }
+
+        if let Some(until) = self.muted_until() {
+            let rest = format!(
+                " what was shown then, until that is fixed, or until {}.",
+                time(until)
+            );
+            all.push(("A 🔕 mutes".to_owned(), rest));
+        }
+        if self.found.is_acknowledged() {
+            let rest = " There are no reminders for a day.".to_owned();
+            all.push(("Somebody is on it.".to_owned(), rest));
+        }
+        all
+    }
+
+    /// The value and the label of each button, apart from those that make a silence.
+    pub(crate) fn buttons(&self) -> Vec<(&'static str, &'static str)> {
+        let mut buttons = Vec::new();
+        if self.has_silence() && self.can_unsilence() {
+            buttons.push(match self.foreign_silences().is_empty() {
+                true => UNSILENCE,
+                false => (UNSILENCE.0, "Undo the silence made here"),
+            });
+        }
+        if self.muted_until().is_some() {
+            buttons.push(UNMUTE);
+        }
+        if self.found.is_acknowledged() {
+            buttons.push(UNACKNOWLEDGE);
+        }
+
+        // An alert that joined after a 🔕 or a silence rings, and can be muted in its turn.
+        let rings = self.found.firing.as_ref().filter(|group| {
+            let is_held = group.suppression.is_some() && self.muted_until().is_some();
+            !is_held && self.silenced_until().is_none()
+        });
+        if rings.is_some_and(|group| !group.acknowledged) {
+            buttons.push(ACKNOWLEDGE);
+        }
+        if rings.is_some_and(|group| group.severity > Severity::Info) {
+            buttons.push(MUTE);
+        }
+        buttons
+    }
+
     /// What it means that it is unknown, and what holds or held its messages.
-    fn notes(&self) -> Vec<String> {
+    pub(crate) fn notes(&self) -> Vec<String> {
         let unknown = self.found.live.as_ref().and_then(|live| live.unknown);
         let mut notes = Vec::from_iter(unknown.map(str::to_owned));
 
@@ -188,14 +276,14 @@ impl Page<'_> {
                 .as_ref()
                 .is_some_and(|hold| !self.is_outdated(hold))
         }) {
-            notes.extend(self.story.conclusion());
+            notes.extend(self.story().conclusion());
         }
         notes
     }
 
     /// What happened and what was sent, the oldest first.
-    fn timeline(&self) -> Vec<(String, String)> {
-        let steps = self.story.steps();
+    pub(crate) fn timeline(&self) -> Vec<(String, String)> {
+        let steps = self.story().steps();
         let day = |at_ms: i64| formatted(at_ms, "%F");
         let is_of_today = steps.iter().all(|step| day(step.at_ms) == day(self.now.0));
         let format = if is_of_today { "%H:%M" } else { "%-d %b %H:%M" };
@@ -207,7 +295,7 @@ impl Page<'_> {
     }
 
     /// Our runbook for the alert. Without the alert, the ledger still has the name of its rule.
-    fn runbook(&self) -> Option<Filled> {
+    pub(crate) fn runbook(&self) -> Option<Filled> {
         let Some(alert) = self.alert else {
             return runbooks::filled(self.found.recorded.as_ref()?.episode.alerts.first()?, None);
         };
@@ -220,7 +308,7 @@ impl Page<'_> {
     }
 
     /// The lines of what to do. A command that ends with `NODE` gets the value of the runbook.
-    fn action(&self, alert: &AlertDetails) -> Vec<String> {
+    pub(crate) fn action(&self, alert: &AlertDetails) -> Vec<String> {
         let mut lines = alert.action_lines.clone();
         if lines.iter().any(|line| line.contains(" NODE`"))
             && let Some(node) = self
@@ -246,7 +334,7 @@ impl Page<'_> {
     }
 
     /// The link to the runbook of another project.
-    fn foreign_runbook(&self) -> Option<&str> {
+    pub(crate) fn foreign_runbook(&self) -> Option<&str> {
         self.alert?
             .runbook_url
             .as_deref()
@@ -292,11 +380,8 @@ mod tests {
         };
         let page = Page {
             found: &found,
-            story: Story {
-                record: None,
-                live: None,
-                pending_ms: None,
-            },
+            present: None,
+            pending_ms: None,
             alert: None,
             rights: Rights::Act(None),
             can_silence: false,

@@ -265,7 +265,7 @@ fn severity(episode: &Episode) -> &'static str {
 }
 
 /// The symbol of an episode, and the class of its duration.
-fn mark(episode: &Episode) -> (&'static str, &'static str) {
+pub(crate) fn mark(episode: &Episode) -> (&'static str, &'static str) {
     match episode.standing {
         _ if episode.is_maintenance => ("🔧", "soft"),
         _ if episode.is_absence() => ("⚪", "soft"),

@@ -24,7 +24,7 @@ pub(crate) struct Hosts {
     /// The hosts that Prometheus scrapes, and those with an alert.
     pub names: BTreeSet<String>,
     /// The backups, websites, UPS and clusters of Prometheus, and what else has an alert.
-    others: BTreeSet<String>,
+    pub others: BTreeSet<String>,
     /// Whether Prometheus has named any. Otherwise healthy hosts are missing.
     is_complete: bool,
 }

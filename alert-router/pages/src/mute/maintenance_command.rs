@@ -5,6 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use gjallarhorn_daemon::control::MAINTENANCE_PATH;
+use gjallarhorn_daemon::event_loop::SubmitError;
 use gjallarhorn_daemon::text::first_names;
 use gjallarhorn_engine::WHOLE_HOUSE;
 use gjallarhorn_service::config::Span;
@@ -25,6 +26,33 @@ const TIME_REFUSED: &str =
 /// One that is forgotten must not hide a dead disk for days.
 const LONGEST_FOR_ALL: Duration = Duration::from_secs(12 * 3600);
 
+/// What a person asks for.
+pub(crate) struct Wish {
+    pub(crate) host: String,
+    /// Zero ends the maintenance.
+    pub(crate) time: Duration,
+    /// The time as it was typed.
+    pub(crate) written: String,
+}
+
+impl Wish {
+    /// The error is a sentence without its full stop.
+    pub(crate) fn parse(host: &str, written: &str) -> Result<Wish, &'static str> {
+        let host = name::meant_by(host).ok_or(name::REFUSED)?;
+
+        let text: StrDeserializer<'_, Error> = written.into_deserializer();
+        let time = Span::<0, { 7 * 86_400 }>::deserialize(text).map_err(|_| TIME_REFUSED)?;
+        if host == WHOLE_HOUSE && time.get() > LONGEST_FOR_ALL {
+            return Err("A maintenance of the whole house lasts at most 12h");
+        }
+        Ok(Wish {
+            host,
+            time: time.get(),
+            written: written.to_owned(),
+        })
+    }
+}
+
 /// The HTTP route.
 #[must_use]
 pub(crate) fn route(controls: &Arc<Controls>) -> Route {
@@ -37,14 +65,29 @@ pub(crate) fn route(controls: &Arc<Controls>) -> Route {
 }
 
 async fn answer(controls: Arc<Controls>, head: Head) -> Answer {
-    let (host, time) = match parse(&head) {
-        Ok(wish) => wish,
-        Err(why) => return Answer::text(400, format!("{why}.\n")),
-    };
+    let [host, time] = ["host", "time"].map(|key| head.query_decoded(key));
+    let wish = host.zip(time).ok_or(USAGE);
+    match wish.and_then(|(host, time)| Wish::parse(&host, &time)) {
+        Ok(wish) => match carry_out(&controls, &wish).await {
+            Ok(text) => Answer::text(200, text),
+            Err(error) => Answer::text(503, format!("{error}\n")),
+        },
+        Err(why) => Answer::text(400, format!("{why}.\n")),
+    }
+}
+
+/// Begins or ends a maintenance. Returns the lines that say so.
+pub(crate) async fn carry_out(controls: &Controls, wish: &Wish) -> Result<String, SubmitError> {
+    let Wish {
+        host,
+        time,
+        written,
+    } = wish;
+
     // It begins all the same: a script may name a host that Prometheus does not scrape.
     let mut warning = None;
     if !time.is_zero() {
-        warning = controls.hosts().await.warning(&host);
+        warning = controls.hosts().await.warning(host);
     }
     let warning = warning
         .map(|text| format!("Warning: {text}\n"))
@@ -57,18 +100,14 @@ async fn answer(controls: Arc<Controls>, head: Head) -> Answer {
         let names = engine.maintenance(now).map(|(name, _)| name.to_owned());
         names.collect()
     };
-    match controls.maintain(host.clone(), time).await {
-        Ok(()) if time.is_zero() => Answer::text(200, ended(&host, &standing)),
-        Ok(()) => Answer::text(
-            200,
-            format!(
-                "{warning}No messages about {} for {}. If something is wrong then, you get one message.\n",
-                name::in_words(&host),
-                head.query_decoded("time").unwrap_or_default()
-            ),
-        ),
-        Err(error) => Answer::text(503, format!("{error}\n")),
+    controls.maintain(host.clone(), *time).await?;
+    if time.is_zero() {
+        return Ok(ended(host, &standing));
     }
+    Ok(format!(
+        "{warning}No messages about {} for {written}. If something is wrong then, you get one message.\n",
+        name::in_words(host)
+    ))
 }
 
 /// What the end of a maintenance has done, if these stood before.
@@ -82,17 +121,4 @@ fn ended(host: &str, standing: &[String]) -> String {
     }
     let others = first_names(standing.iter().cloned(), 10);
     format!("{none} Under maintenance: {others}.\n")
-}
-
-fn parse(head: &Head) -> Result<(String, Duration), &'static str> {
-    let [host, time] = ["host", "time"].map(|key| head.query_decoded(key));
-    let (host, time) = host.zip(time).ok_or(USAGE)?;
-    let host = name::meant_by(&host).ok_or(name::REFUSED)?;
-
-    let text: StrDeserializer<'_, Error> = time.as_str().into_deserializer();
-    let time = Span::<0, { 7 * 86_400 }>::deserialize(text).map_err(|_| TIME_REFUSED)?;
-    if host == WHOLE_HOUSE && time.get() > LONGEST_FOR_ALL {
-        return Err("A maintenance of the whole house lasts at most 12h");
-    }
-    Ok((host, time.get()))
 }

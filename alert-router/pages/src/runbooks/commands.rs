@@ -11,12 +11,12 @@ const MAX_VALUE: usize = 255;
 
 /// A part of a command.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Part<'a> {
-    Text(&'a str),
+pub(super) enum Part {
+    Text(String),
     /// A placeholder whose value is not known.
-    Open(&'a str),
+    Open(String),
     /// A placeholder, and its quoted value.
-    Filled(&'a str, String),
+    Filled(String, String),
 }
 
 /// A command as HTML.
@@ -27,7 +27,15 @@ pub(super) enum Part<'a> {
         {%- when Part::Filled(name, value) %}<var title="{{ name }}">{{ value }}</var>{% endmatch %}{% endfor %}"#,
     ext = "html"
 )]
-pub(super) struct Command<'a>(pub(super) &'a [Part<'a>]);
+pub(super) struct Command<'a>(pub(super) &'a [Part]);
+
+/// A command as a person copies it.
+pub(super) fn copied(parts: &[Part]) -> String {
+    let texts = parts.iter().map(|part| match part {
+        Part::Text(text) | Part::Open(text) | Part::Filled(_, text) => text.as_str(),
+    });
+    texts.collect()
+}
 
 /// The placeholders that a page declares.
 pub(super) fn placeholders(markdown: &str) -> impl Iterator<Item = &str> {
@@ -37,11 +45,11 @@ pub(super) fn placeholders(markdown: &str) -> impl Iterator<Item = &str> {
 }
 
 /// Splits one line. `value` gets the line up to the end of a placeholder, and the placeholder.
-pub(super) fn parts<'a, 'v>(
-    line: &'a str,
+pub(super) fn parts<'v>(
+    line: &str,
     placeholders: &[&str],
     value: impl Fn(&str, &str) -> Option<&'v str>,
-) -> Vec<Part<'a>> {
+) -> Vec<Part> {
     let is_word = |letter: char| letter.is_ascii_alphanumeric() || letter == '_';
     let (mut parts, mut done, mut start, mut quote) = (Vec::new(), 0, 0, None);
     for piece in line.split_inclusive(|letter| !is_word(letter)) {
@@ -54,8 +62,11 @@ pub(super) fn parts<'a, 'v>(
                 .filter(|_| quote.is_none())
                 .filter(|value| value.len() <= MAX_VALUE && shell::is_printable(value))
                 .map(shell::argument);
-            parts.push(Part::Text(&line[done..start]));
-            parts.push(value.map_or(Part::Open(word), |value| Part::Filled(word, value)));
+            parts.push(Part::Text(line[done..start].to_owned()));
+            parts.push(match value {
+                Some(value) => Part::Filled(word.to_owned(), value),
+                None => Part::Open(word.to_owned()),
+            });
             done = end;
         }
         match (quote, after) {
@@ -66,7 +77,7 @@ pub(super) fn parts<'a, 'v>(
         }
         start += piece.len();
     }
-    parts.push(Part::Text(&line[done..]));
+    parts.push(Part::Text(line[done..].to_owned()));
     parts
 }
 
@@ -78,16 +89,8 @@ mod tests {
 
     /// What a person copies.
     fn filled(line: &str, value: &str) -> String {
-        let text = |part: Part<'_>| match part {
-            Part::Text(text) | Part::Open(text) => text.to_owned(),
-            Part::Filled(_, value) => value,
-        };
-        parts(line, &["POOL", "NEW"], |_, name| {
-            (name == "POOL").then_some(value)
-        })
-        .into_iter()
-        .map(text)
-        .collect()
+        let value = |_: &str, name: &str| (name == "POOL").then_some(value);
+        copied(&parts(line, &["POOL", "NEW"], value))
     }
 
     #[test]

@@ -71,7 +71,7 @@ fn contents(question: &Question) -> Answer {
             }
             markdown.push('\n');
         }
-        let html = filled(CONTENTS, &markdown).html;
+        let html = filled(CONTENTS, &markdown).html();
         body += &format!(r#"<article>{html}<p><a href="/runbooks">Runbooks</a></p></article>"#);
     }
     answer_with_form(200, "The manual", PATH, &body)
@@ -101,7 +101,7 @@ pub(super) fn html(file: &str) -> Option<String> {
         false => filled(file, &format!("# {file}\n\n````\n{text}````\n")),
     };
     Some(
-        page.html
+        page.html()
             .replacen("</h1>", &format!("</h1>{}", page.contents()), 1),
     )
 }

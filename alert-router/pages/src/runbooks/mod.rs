@@ -3,9 +3,12 @@
 //!
 //! `values` says which placeholder gets which value, `commands` quotes it, and `procedures` adds
 //! the sections of the manual that a runbook links to. `manual` shows the other pages, and
-//! `search` finds words in both. `tables` makes a table readable on a phone.
+//! `search` finds words in both. `html` writes a page, where `tables` makes a table readable on a
+//! phone. `discord` writes a runbook for the command `/alert`.
 
 mod commands;
+pub(crate) mod discord;
+mod html;
 mod links;
 pub(crate) mod manual;
 mod procedures;
@@ -22,14 +25,13 @@ use gjallarhorn_daemon::catalogue;
 use gjallarhorn_daemon::installation::COMMANDS;
 use gjallarhorn_service::http::{Answer, Route};
 use include_dir::{Dir, include_dir};
-use pulldown_cmark::{Event, HeadingLevel, Options, Parser, Tag, TagEnd, html};
+use pulldown_cmark::{Event, HeadingLevel, Options, Parser, Tag, TagEnd};
 
 use crate::frame::frame;
 use crate::frame::notice::Notice;
 use crate::{answer, answer_with_form};
-use commands::{Command, Part};
+use commands::Part;
 use search::Question;
-use tables::Columns;
 pub(super) use values::Values;
 
 const PATH: &str = "/runbooks";
@@ -84,7 +86,7 @@ struct List<'a> {
 /// A runbook, as the HTML that was made of our own Markdown.
 #[derive(Template)]
 #[template(
-    source = "<article><h1>{{ self.0.name }}</h1>{{ self.0.contents()|safe }}{{ self.0.html|safe }}</article>",
+    source = "<article><h1>{{ self.0.name }}</h1>{{ self.0.contents()|safe }}{{ self.0.html()|safe }}</article>",
     ext = "html"
 )]
 struct Article(Filled);
@@ -141,16 +143,22 @@ fn runbook(name: &str) -> Answer {
     answer(frame(name, PATH, false, &Article(runbook).to_string()))
 }
 
+/// The runbook of this name, if there is one.
+pub(super) fn filled(name: &str, values: Option<Values<'_>>) -> Option<Filled> {
+    let markdown = RUNBOOKS.get_file(format!("{name}.md"))?.contents_utf8()?;
+    Some(fill(name, markdown, values, gjallarhorn_release::published))
+}
+
 /// A runbook with the values of an alert in its commands.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Filled {
     pub(super) name: String,
     /// Its text without the title.
-    pub(super) html: String,
+    pieces: Vec<Piece>,
     /// The placeholders that were filled in, with their quoted values.
     pub(super) values: BTreeMap<String, String>,
-    /// Whether a command still has a placeholder.
-    pub(super) has_open: bool,
+    /// The placeholders that its commands still have.
+    pub(super) open: BTreeSet<String>,
     /// The commands of the packages in whose place it shows those of the chart.
     replaced: BTreeSet<String>,
     /// The procedures that it links to, in the order of the links.
@@ -163,35 +171,19 @@ pub(super) struct Filled {
     is_manual: bool,
 }
 
-/// The end of a runbook with the chart's commands. A house may have hosts with the packages too.
-#[derive(Template)]
-#[template(path = "runbooks/replaced.html")]
-struct Replaced<'a>(&'a BTreeSet<String>);
-
-/// The runbook of this name, if there is one.
-pub(super) fn filled(name: &str, values: Option<Values<'_>>) -> Option<Filled> {
-    let markdown = RUNBOOKS.get_file(format!("{name}.md"))?.contents_utf8()?;
-    Some(to_html(
-        name,
-        markdown,
-        values,
-        gjallarhorn_release::published,
-    ))
+/// A part of a page, before it is written as HTML or for Discord.
+#[derive(Clone, Debug)]
+enum Piece {
+    Markup(Event<'static>),
+    /// A line of a block of commands, with its line break.
+    Line(Vec<Part>),
+    /// A command within a sentence.
+    Span(Vec<Part>),
 }
 
-/// The links to the headings of a long page.
-#[derive(Template)]
-#[template(path = "runbooks/contents.html")]
-struct Contents<'a>(&'a [(String, String)]);
-
 impl Filled {
-    /// The HTML of its table of contents; empty for a short page.
-    pub(super) fn contents(&self) -> String {
-        Contents(&self.headings).to_string()
-    }
-
-    /// One line of a command as HTML.
-    fn command(&mut self, line: &str, values: Option<Values<'_>>) -> String {
+    /// One line of a command, with the values that are known.
+    fn command(&mut self, line: &str, values: Option<Values<'_>>) -> Vec<Part> {
         let fitted = values.and_then(|values| values.with_new_device(line));
         let line = fitted.as_deref().unwrap_or(line);
         let value = |text: &str, name: &str| values?.get(&self.name, text, name);
@@ -213,13 +205,11 @@ impl Filled {
         for part in &parts {
             match part {
                 Part::Text(_) => {}
-                Part::Open(_) => self.has_open = true,
-                Part::Filled(name, value) => {
-                    drop(self.values.insert((*name).to_owned(), value.clone()))
-                }
+                Part::Open(name) => drop(self.open.insert(name.clone())),
+                Part::Filled(name, value) => drop(self.values.insert(name.clone(), value.clone())),
             }
         }
-        Command(&parts).to_string()
+        parts
     }
 
     /// The address of a document that the router shows itself. A procedure becomes a part of this
@@ -258,79 +248,83 @@ impl Filled {
         let mut unpublished = None;
         let mut is_code = false;
         let mut is_title = false;
-        let events = Parser::new_ext(markdown, Options::ENABLE_TABLES).into_offset_iter();
-        let mut columns = Columns::default();
-        let events = events.map(|(event, range)| (columns.name_cell(event), range));
-        let events = events.filter_map(|(event, range)| match event {
-            Event::Start(Tag::Heading {
-                level: HeadingLevel::H1,
-                ..
-            })
-            | Event::End(TagEnd::Heading(HeadingLevel::H1))
-                if !self.is_manual =>
-            {
-                is_title = !is_title;
-                None
-            }
-            _ if is_title => None,
-            Event::Html(comment) if comment.starts_with(commands::DECLARATION) => None,
-            Event::Start(Tag::Heading { level, .. }) => {
-                let anchor = links::anchor(&markdown[range.clone()]);
-                if level == HeadingLevel::H2 {
-                    let text = markdown[range]
-                        .trim_start_matches('#')
-                        .trim()
-                        .replace('`', "");
-                    self.headings.push((anchor.clone(), text));
+        for (event, range) in Parser::new_ext(markdown, Options::ENABLE_TABLES).into_offset_iter() {
+            let event = match event {
+                Event::Start(Tag::Heading {
+                    level: HeadingLevel::H1,
+                    ..
+                })
+                | Event::End(TagEnd::Heading(HeadingLevel::H1))
+                    if !self.is_manual =>
+                {
+                    is_title = !is_title;
+                    continue;
                 }
-                Some(Event::Html(format!(r#"<{level} id="{anchor}">"#).into()))
-            }
-            Event::Start(Tag::CodeBlock(_)) | Event::End(TagEnd::CodeBlock) => {
-                is_code = !is_code;
-                Some(event)
-            }
-            // Each line is an element, so that a long one is indented where it wraps.
-            Event::Text(lines) if is_code => {
-                let lines = lines
-                    .split_inclusive('\n')
-                    .map(|line| format!("<span>{}</span>", self.command(line, values)));
-                Some(Event::InlineHtml(lines.collect::<String>().into()))
-            }
-            // A single word is no command: the text speaks about it.
-            Event::Code(code) if code.contains([' ', '/']) => Some(Event::InlineHtml(
-                format!("<code>{}</code>", self.command(&code, values)).into(),
-            )),
-            Event::Start(Tag::Link {
-                link_type,
-                dest_url,
-                title,
-                id,
-            }) if !dest_url.contains("://") => {
-                let file = links::resolved(page, &dest_url);
-                let Some(url) = self.own_link(&file).or_else(|| published(&file)) else {
-                    unpublished = Some(file);
-                    return None;
-                };
-                Some(Event::Start(Tag::Link {
+                _ if is_title => continue,
+                Event::Html(comment) if comment.starts_with(commands::DECLARATION) => continue,
+                Event::Start(Tag::Heading { level, .. }) => self.heading(level, &markdown[range]),
+                Event::Start(Tag::CodeBlock(_)) | Event::End(TagEnd::CodeBlock) => {
+                    is_code = !is_code;
+                    event
+                }
+                Event::Text(lines) if is_code => {
+                    for line in lines.split_inclusive('\n') {
+                        let line = self.command(line, values);
+                        self.pieces.push(Piece::Line(line));
+                    }
+                    continue;
+                }
+                // A single word is no command: the text speaks about it.
+                Event::Code(code) if code.contains([' ', '/']) => {
+                    let span = self.command(&code, values);
+                    self.pieces.push(Piece::Span(span));
+                    continue;
+                }
+                Event::Start(Tag::Link {
                     link_type,
-                    dest_url: url.into(),
+                    dest_url,
                     title,
                     id,
-                }))
-            }
-            Event::End(TagEnd::Link) => Some(unpublished.take().map_or(event, |file| {
-                Event::Text(format!(" ({file} in the sources)").into())
-            })),
-            other => Some(other),
-        });
-        let mut body = String::new();
-        html::push_html(&mut body, events);
-        self.html += &body;
+                }) if !dest_url.contains("://") => {
+                    let file = links::resolved(page, &dest_url);
+                    let Some(url) = self.own_link(&file).or_else(|| published(&file)) else {
+                        unpublished = Some(file);
+                        continue;
+                    };
+                    Event::Start(Tag::Link {
+                        link_type,
+                        dest_url: url.into(),
+                        title,
+                        id,
+                    })
+                }
+                Event::End(TagEnd::Link) => unpublished.take().map_or(event, |file| {
+                    Event::Text(format!(" ({file} in the sources)").into())
+                }),
+                other => other,
+            };
+            self.pieces.push(Piece::Markup(event.into_static()));
+        }
+    }
+
+    /// The start of a heading that is written so, with its anchor.
+    fn heading(&mut self, level: HeadingLevel, written: &str) -> Event<'static> {
+        let anchor = links::anchor(written);
+        if level == HeadingLevel::H2 {
+            let text = written.trim_start_matches('#').trim().replace('`', "");
+            self.headings.push((anchor.clone(), text));
+        }
+        Event::Start(Tag::Heading {
+            level,
+            id: Some(anchor.into()),
+            classes: Vec::new(),
+            attrs: Vec::new(),
+        })
     }
 }
 
 /// The runbook, and below it each procedure that it leads to.
-fn to_html(
+fn fill(
     name: &str,
     markdown: &'static str,
     values: Option<Values<'_>>,
@@ -346,12 +340,9 @@ fn to_html(
     // A procedure can add further ones to the list.
     let mut next = 0;
     while let Some(procedure) = filled.procedures.get(next).cloned() {
-        filled.html += "<hr>\n";
+        filled.pieces.push(Piece::Markup(Event::Rule));
         filled.add(&procedure.page, procedure.markdown, values, published);
         next += 1;
-    }
-    if !filled.replaced.is_empty() {
-        filled.html += &Replaced(&filled.replaced).to_string();
     }
     filled
 }
@@ -399,7 +390,7 @@ mod tests {
                     labels: &labels,
                     annotations: &labels,
                 };
-                let page = filled(name, Some(values)).unwrap().html;
+                let page = filled(name, Some(values)).unwrap().html();
 
                 // The end of a placeholder says whether it was filled in.
                 let page = page.replace("<mark>", "").replace(r#"<var title=""#, "");
@@ -428,7 +419,7 @@ mod tests {
     fn each_procedure_of_a_runbook_is_on_its_page_without_the_internet() {
         for file in RUNBOOKS.files() {
             let name = file.path().file_stem().unwrap().to_str().unwrap();
-            let page = to_html(name, file.contents_utf8().unwrap(), None, |_| None).html;
+            let page = fill(name, file.contents_utf8().unwrap(), None, |_| None).html();
             assert!(!page.contains(" in the sources)"), "{name}: {page}");
             for link in page.split(r##"href="#"##).skip(1) {
                 let anchor = link.split('"').next().unwrap();
@@ -445,7 +436,7 @@ mod tests {
             labels: &labels,
             annotations: &[].into(),
         };
-        let page = filled("ZfsPoolMissing", Some(values)).unwrap().html;
+        let page = filled("ZfsPoolMissing", Some(values)).unwrap().html();
         let (runbook, procedure) = page.split_once(r#"<h2 id="import-a-pool">"#).unwrap();
         assert!(runbook.contains(r##"href="#import-a-pool""##), "{page}");
         assert!(procedure.contains(r#"<var title="POOL">usb<"#), "{page}");
@@ -462,7 +453,7 @@ mod tests {
                 labels: &labels,
                 annotations: &[].into(),
             };
-            let page = filled("StoreGap", Some(values)).unwrap().html;
+            let page = filled("StoreGap", Some(values)).unwrap().html();
             assert!(page.contains(file), "{page}");
         }
     }
@@ -491,7 +482,7 @@ mod tests {
                 }),
             )
             .unwrap()
-            .html
+            .html()
         };
         let page = html("ZfsPoolDegraded", &labels, &[("guid", "")]);
         assert!(
@@ -534,13 +525,13 @@ mod tests {
         let text = "[a](NodeSwapOn.md) [b](../../DESIGN.md) [c](https://openzfs.org/a.md)";
         let links = r#"<a href="/runbooks/NodeSwapOn">a</a> b (DESIGN.md in the sources) <a href="https://openzfs.org/a.md">c</a>"#;
         assert_eq!(
-            to_html("", text, None, |_| None).html,
+            fill("", text, None, |_| None).html(),
             format!("<p>{links}</p>\n")
         );
-        let page = to_html("", text, None, |path| {
+        let page = fill("", text, None, |path| {
             Some(format!("https://git.example/{path}"))
         })
-        .html;
+        .html();
         assert!(
             page.contains(r#" <a href="https://git.example/DESIGN.md">b</a> "#),
             "{page}"

@@ -12,7 +12,7 @@ const LITERAL: &str = "A5 BUG CA CN DISCHRG DNS EDAC FAILED FALSE IMG IP MEM NTP
 fn pages() -> impl Iterator<Item = (&'static str, String)> {
     RUNBOOKS.files().map(|file| {
         let name = file.path().file_stem().unwrap().to_str().unwrap();
-        (name, filled(name, None).unwrap().html)
+        (name, filled(name, None).unwrap().html())
     })
 }
 
@@ -69,7 +69,7 @@ fn each_link_leads_to_a_page_and_heading_that_the_router_has() {
             }
             let (path, anchor) = link.split_once('#').unwrap_or((link, ""));
             let page = match path.split_once('/').unwrap() {
-                ("runbooks", name) => filled(name, None).map(|runbook| runbook.html),
+                ("runbooks", name) => filled(name, None).map(|runbook| runbook.html()),
                 (_, picture) if picture.starts_with("docs/images/") => continue,
                 (_, file) => manual::html(file),
             };

@@ -30,6 +30,15 @@ pub(crate) fn route(status: &Arc<Status>) -> Route {
 }
 
 async fn answer(status: Arc<Status>) -> Answer {
+    let (overview, _) = look(&status).await;
+    match serde_json::to_string_pretty(&overview) {
+        Ok(body) => Answer::of(200, "application/json", status.secrets.scrub(&body) + "\n"),
+        Err(error) => Answer::text(500, format!("{error}\n")),
+    }
+}
+
+/// The overview, and the entries of which its lines about mutes are made.
+pub(crate) async fn look(status: &Status) -> (Overview, Vec<Entry>) {
     let (mut judged, hosts) = tokio::join!(status.judged(), hosts(&status.controls));
 
     // The list of hosts is newer than the numbers that all screens share.
@@ -42,12 +51,8 @@ async fn answer(status: Arc<Status>) -> Answer {
         judged = status.judged().await;
     }
 
-    let overview = overview(&status.controls.shared, judged, hosts);
-
-    match serde_json::to_string_pretty(&overview) {
-        Ok(body) => Answer::of(200, "application/json", status.secrets.scrub(&body) + "\n"),
-        Err(error) => Answer::text(500, format!("{error}\n")),
-    }
+    let muted = judged.muted.entries.clone();
+    (overview(&status.controls.shared, judged, hosts), muted)
 }
 
 fn overview(shared: &Shared, judged: Judged, hosts: Result<Vec<Host>, String>) -> Overview {
@@ -110,7 +115,7 @@ fn overview(shared: &Shared, judged: Judged, hosts: Result<Vec<Host>, String>) -
 }
 
 /// As on the status page: the worst first, and each cause before its consequences. Infos come last.
-fn in_order(mut groups: Vec<FiringGroup>, now: Timestamp) -> Vec<FiringGroup> {
+pub(crate) fn in_order(mut groups: Vec<FiringGroup>, now: Timestamp) -> Vec<FiringGroup> {
     let mut problems = problems::problems(groups.clone());
     order::worst_first(&mut problems, now);
 

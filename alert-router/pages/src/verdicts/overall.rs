@@ -45,11 +45,7 @@ impl Overall {
 
     /// The severity of the worst fault that is seen.
     pub(crate) fn worst(&self) -> Option<Severity> {
-        match self.verdict {
-            Verdict::Critical => Some(Severity::Critical),
-            Verdict::Warning => Some(Severity::Warning),
-            Verdict::Unknown | Verdict::Healthy => None,
-        }
+        worst(self.verdict)
     }
 
     /// The worst finding. Of several that are as bad, the first in this list says the most.
@@ -75,6 +71,15 @@ impl Overall {
             title: title.into(),
             reason: Some(reason.into()),
         }
+    }
+}
+
+/// The severity of the fault that a verdict stands for.
+pub(crate) fn worst(verdict: Verdict) -> Option<Severity> {
+    match verdict {
+        Verdict::Critical => Some(Severity::Critical),
+        Verdict::Warning => Some(Severity::Warning),
+        Verdict::Unknown | Verdict::Healthy => None,
     }
 }
 

@@ -7,8 +7,7 @@ use gjallarhorn_client::Method;
 use gjallarhorn_daemon::clock::machine_time;
 use gjallarhorn_daemon::config::Config;
 use gjallarhorn_daemon::control::present::{PATH, Present};
-use gjallarhorn_daemon::explain::{Explanation, Question, lately};
-use gjallarhorn_daemon::ledger;
+use gjallarhorn_daemon::explain::{Explanation, about_words, lately};
 use gjallarhorn_daemon::terminal::print;
 use gjallarhorn_install::flags::Options;
 use gjallarhorn_install::local;
@@ -41,17 +40,11 @@ pub(crate) fn run(options: &Options, words: &[String]) -> ExitCode {
 }
 
 async fn explain(options: &Options, config: &Config, what: &str) -> Result<Explanation> {
-    if let Some(text) = ledger::delivery(&config.state_dir, what)? {
-        return Ok(Explanation {
-            text,
-            is_found: true,
-        });
-    }
-
-    let question = Question::read(&config.state_dir, what)?;
-    let present = present(options, config, what, &question.ids()).await;
-    let present = present.map_err(|error| format!("{error:#}"));
-    Ok(question.answer(config, present, machine_time()).await?)
+    let ask = async |ids: &[&str]| {
+        let answer = present(options, config, what, ids).await;
+        answer.map_err(|error| format!("{error:#}"))
+    };
+    Ok(about_words(config, what, ask, machine_time()).await?)
 }
 
 /// Asks the running router.

@@ -2,17 +2,15 @@
 
 use std::collections::BTreeSet;
 use std::process::ExitCode;
-use std::time::Duration;
 
 use anyhow::{Context as _, Result};
 use gjallarhorn_client::Method;
 use gjallarhorn_daemon::clock::Clock;
 use gjallarhorn_daemon::control::answers::{Answer, Length};
 use gjallarhorn_daemon::control::house::Verdict;
-use gjallarhorn_daemon::control::overview::{Host, Open, Overview, PATH};
+use gjallarhorn_daemon::control::overview::{Host, Overview, PATH};
 use gjallarhorn_daemon::installation::COMMANDS;
 use gjallarhorn_daemon::text::harmless;
-use gjallarhorn_daemon::time::ago;
 use gjallarhorn_install::flags::Options;
 use gjallarhorn_install::outcome::{FAILED, WRONG, read_config, report};
 use gjallarhorn_install::{local, running};
@@ -55,16 +53,8 @@ pub(super) fn schema() -> ExitCode {
 }
 
 fn text(overview: &Overview) -> String {
-    let age = |seconds| ago(Duration::from_secs(seconds));
     let title = harmless(&overview.title);
-    // Each host of several that went away together has an alert with the same line.
-    let mut lines = BTreeSet::new();
-    let open = overview.open.iter();
-    let open = open.filter(|open| lines.insert((&open.line, held(open))));
-    let open = open.map(|open| {
-        let began = age(open.age_seconds);
-        format!("{} (began {began} ago{})", open.line, held(open))
-    });
+    let open = overview.open_lines(Clock::start(0).now());
     let waiting = BTreeSet::from_iter(&overview.waiting);
     let muted = overview.muted.iter().filter(|line| !waiting.contains(line));
     let width = overview
@@ -75,27 +65,10 @@ fn text(overview: &Overview) -> String {
         .unwrap_or(0);
     let hosts = overview.hosts.chunk_by(|one, next| one.name == next.name);
     let hosts = hosts.map(|exporters| host(exporters, width));
-    let chain = match overview.watchdog_age_seconds {
-        Some(seconds) => {
-            format!(
-                "The path from Prometheus was last proven {} ago, by the Watchdog alert.",
-                age(seconds)
-            )
-        }
-        None => "The path from Prometheus was not proven since the router started.".to_owned(),
-    };
-    let problems = &overview.problems;
-    let of_subjects = overview.house.subjects_problem.clone();
-    let of_subjects = of_subjects.filter(|problem| !problems.contains(problem));
-    // These come first, because all that follows may be old or incomplete.
-    let problems = Vec::from_iter(problems.iter().chain(&of_subjects));
-    let reason = overview.reason.iter().filter(|reason| {
-        let is_open = overview.open.iter().any(|open| open.line.contains(*reason));
-        !is_open && !problems.contains(reason)
-    });
-    let problems = reason.chain(problems.iter().copied());
+    let problems = overview.first_lines().into_iter();
     let problems: String = problems.map(|problem| harmless(problem) + "\n").collect();
-    let router = section(&format!("Router {}", overview.version), [chain].into_iter());
+    let path = [overview.path_line()].into_iter();
+    let router = section(&format!("Router {}", overview.version), path);
     let answers: String = overview
         .house
         .answers(Length::Whole)
@@ -104,22 +77,10 @@ fn text(overview: &Overview) -> String {
         .collect();
     format!(
         "{title}.\n{problems}{}{}{answers}{}{router}",
-        section("Open", open.chain(overview.arriving.clone())),
+        section("Open", open.into_iter()),
         section("Muted", muted.cloned()),
         section("Hosts", hosts)
     )
-}
-
-/// What holds its message, after a comma.
-fn held(open: &Open) -> String {
-    match &open.hold {
-        Some(hold) => {
-            let left = hold.time_left(Clock::start(0).now());
-            format!(", {}{}", hold.text, left.unwrap_or_default())
-        }
-        None if open.muted => ", muted".to_owned(),
-        None => String::new(),
-    }
 }
 
 fn answer(answer: Answer) -> String {

@@ -18,6 +18,8 @@ use crate::failure::{Failure, FailureKind};
 
 /// The largest file with a secret.
 const LIMIT_BYTES: usize = 64 * 1024;
+/// So many bytes of a secret must stand before a `…`. Fewer may be an ordinary word.
+const SHORTEST_BEGINNING: usize = 12;
 /// How a location begins. Any other text may be the secret itself.
 const BEGINNINGS: [&str; 6] = ["/", "./", "../", "~/", "${", "env:"];
 /// In place of such a text.
@@ -198,14 +200,38 @@ impl SecretFile {
 }
 
 /// `text` with every secret replaced by `***`: a last protection before a text is logged, stored or
-/// shown.
+/// shown. The line of an alert has URLs without their scheme and may be cut with `…`, so a secret
+/// is also found in these forms.
 #[must_use]
 pub fn scrub(text: &str, secrets: &[&Secret]) -> String {
     let mut clean = text.to_owned();
     for secret in secrets.iter().filter(|secret| !secret.0.is_empty()) {
         clean = clean.replace(&secret.0, "***");
+
+        // An address without a path has no key, and is also the name of a host.
+        let place = secret.0.split_once("://").map(|(_, place)| place);
+        let place = place.filter(|place| place.trim_end_matches('/').contains('/'));
+        if let Some(place) = place {
+            clean = clean.replace(place, "***");
+        }
+        if clean.contains('…') {
+            let whole = place.unwrap_or(&secret.0);
+            let parts = clean.split_inclusive('…');
+            clean = parts.map(|part| without_beginning(part, whole)).collect();
+        }
     }
     clean
+}
+
+/// A text that was cut within `secret`, without the beginning of that.
+fn without_beginning(text: &str, secret: &str) -> String {
+    let beginnings = (SHORTEST_BEGINNING..secret.len()).rev();
+    let mut beginnings = beginnings.filter_map(|end| secret.get(..end));
+    let kept = text.strip_suffix('…');
+    match kept.and_then(|kept| beginnings.find_map(|beginning| kept.strip_suffix(beginning))) {
+        Some(before) => format!("{before}***…"),
+        None => text.to_owned(),
+    }
 }
 
 #[cfg(test)]
@@ -215,6 +241,14 @@ mod tests {
     use super::*;
 
     const TOKEN: &str = "planted-token-8391";
+
+    #[test]
+    fn a_url_without_its_scheme_and_a_secret_that_is_cut_are_scrubbed() {
+        let secrets = ["https://ntfy.sh/planted-topic", TOKEN, "http://kuma.lan/"].map(Secret::new);
+        let text = "ntfy.sh/planted-topic, ntfy.sh/planted-to… planted-token-8… kuma.lan/ plant…";
+        let scrubbed = scrub(text, &secrets.each_ref());
+        assert_eq!(scrubbed, "***, ***… ***… kuma.lan/ plant…");
+    }
 
     fn nothing(_: &str) -> Option<String> {
         None

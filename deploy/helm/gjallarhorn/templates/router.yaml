@@ -17,6 +17,9 @@
 {{- $needsRules := or $.Values.monitoring.enabled $.Values.exporter.enabled $.Values.quorum.enabled $.Values.backup.enabled }}
 {{- $rules := $.Values.monitoring.rules }}
 {{- $chart := dict "hasRouterDown" (not (empty (include "gjallarhorn.hasRouterDown" $))) "gitops" (include "gjallarhorn.gitops" $ | fromYamlArray) }}
+{{- with $.Values.discordSecret }}
+{{- $_ := set $chart "botTokenFile" (printf "/etc/gjallarhorn/secrets/%s/bot-token" .) }}
+{{- end }}
 {{- if and $needsRules $rules.enabled (not (has "Watchdog" $rules.disabled)) }}
 {{- $_ := set $chart "fetches" true }}
 {{- $_ := set $defaults "senders" (dict "alertmanager" (dict "expect_rules" true)) }}
@@ -37,6 +40,11 @@
 {{- if kindIs "float64" . }}
 {{- fail (printf "router.config.discord.%s: put each id in quotes, because Helm changes the last digits of such a number" $target) }}
 {{- end }}
+{{- end }}
+{{- end }}
+{{- range (.config.discord_commands).users }}
+{{- if kindIs "float64" . }}
+{{- fail "router.config.discord_commands.users: put each id in quotes, because Helm changes the last digits of such a number" }}
 {{- end }}
 {{- end }}
 {{- $standby := default dict .standby }}

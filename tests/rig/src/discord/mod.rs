@@ -8,9 +8,10 @@
 //! Start reading at [`state`]: a request and the time go in, a reaction comes out; [`server`]
 //! carries that over sockets. Sources: Discord's API documentation (webhook resource, message
 //! resource, rate limits, error codes) and its OpenAPI description; figures that Discord does not
-//! document are marked in [`pace`].
+//! document are marked in [`pace`]. [`application`] has the commands and the gateway.
 
 pub(crate) mod answer;
+pub mod application;
 mod apply;
 mod mentions;
 pub(crate) mod multipart;
@@ -28,6 +29,7 @@ mod tests;
 mod wire_tests;
 
 use std::net::{Ipv4Addr, SocketAddr};
+use std::path::Path;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
@@ -47,6 +49,8 @@ use state::State;
 pub struct Peer {
     state: Arc<Mutex<State>>,
     server: Server,
+    /// The application, on the same ports. It opens nothing by itself.
+    pub app: application::Application,
 }
 
 impl Peer {
@@ -73,15 +77,21 @@ impl Peer {
     pub fn start_at(address: SocketAddr, limits: Limits) -> Result<Self> {
         let state = Arc::new(Mutex::new(State::new(limits)));
         let shared = state.clone();
+        let app = application::Application::default();
+        let of_requests = app.clone();
         let react = move |now, asked: &_| {
+            if let Some(reaction) = of_requests.react(asked) {
+                return reaction;
+            }
             let unix = Duration::from_secs(unix_now()).as_secs_f64();
             shared
                 .lock()
                 .unwrap_or_else(PoisonError::into_inner)
                 .react(now, unix, asked)
         };
-        let server = Server::start(address, Arc::new(react))?;
-        Ok(Self { state, server })
+        let server = Server::with_sockets(address, Arc::new(react), Some(app.sockets()))?;
+        app.change(|app| app.gateway_url = format!("ws://{}", server.plain));
+        Ok(Self { state, server, app })
     }
 
     /// The webhook's address without TLS.
@@ -111,6 +121,20 @@ impl Peer {
     pub fn add_webhook(&self, share: bool) -> String {
         let path = self.state().add_webhook(share);
         format!("http://{}{path}", self.server.plain)
+    }
+
+    /// The section of a router that uses [`Peer::app`]. Its token is written into `folder`.
+    ///
+    /// # Errors
+    /// When that file cannot be written.
+    pub fn commands_section(&self, folder: &Path) -> Result<String> {
+        let file = folder.join("discord-token");
+        std::fs::write(&file, application::TOKEN)?;
+        Ok(format!(
+            "discord_commands:\n  token_file: {}\n  api_url: http://{}\n  allow_http_loopback: true\n",
+            file.display(),
+            self.address()
+        ))
     }
 
     /// The plain listener.

@@ -59,7 +59,7 @@ impl Asked {
     pub(crate) fn flag(&self, name: &str) -> bool {
         self.query
             .split('&')
-            .any(|pair| pair.split_once('=') == Some((name, "true")))
+            .any(|pair| matches!(pair.split_once('='), Some((key, "true" | "1")) if key == name))
     }
 
     /// The payload, or why it is none.

@@ -13,6 +13,7 @@ use bytes::Bytes;
 use http_body_util::{BodyExt, Full};
 use hyper::body::Incoming;
 use hyper::service::service_fn;
+use hyper::upgrade::Upgraded;
 use hyper_util::rt::TokioIo;
 use rcgen::{BasicConstraints, CertificateParams, CertifiedIssuer, DnType, IsCa, KeyPair};
 use tokio::io::{AsyncRead, AsyncWrite};
@@ -21,6 +22,9 @@ use tokio::sync::oneshot;
 use tokio_rustls::TlsAcceptor;
 use tokio_rustls::rustls::ServerConfig;
 use tokio_rustls::rustls::pki_types::PrivateKeyDer;
+use tokio_tungstenite::WebSocketStream;
+use tokio_tungstenite::tungstenite::handshake::derive_accept_key;
+use tokio_tungstenite::tungstenite::protocol::Role;
 
 use super::answer::{Answer, Reaction};
 use super::request::Asked;
@@ -36,10 +40,28 @@ pub(crate) struct Server {
 }
 
 /// Answers a request, given the time since the start.
-type Shared = Arc<dyn Fn(Duration, &Asked) -> Reaction + Send + Sync>;
+type React = Arc<dyn Fn(Duration, &Asked) -> Reaction + Send + Sync>;
+/// Takes a WebSocket, given the query of its URL. It is called on the server's runtime.
+pub(crate) type Sockets = Arc<dyn Fn(Socket, &Asked) + Send + Sync>;
+pub(crate) type Socket = WebSocketStream<TokioIo<Upgraded>>;
+
+#[derive(Clone)]
+struct Shared {
+    react: React,
+    sockets: Option<Sockets>,
+}
 
 impl Server {
-    pub(crate) fn start(address: SocketAddr, state: Shared) -> Result<Self> {
+    pub(crate) fn start(address: SocketAddr, react: React) -> Result<Self> {
+        Self::with_sockets(address, react, None)
+    }
+
+    pub(crate) fn with_sockets(
+        address: SocketAddr,
+        react: React,
+        sockets: Option<Sockets>,
+    ) -> Result<Self> {
+        let state = Shared { react, sockets };
         let (tls, ca_pem) = certificates(address.ip())?;
         let runtime = tokio::runtime::Builder::new_current_thread()
             .enable_all()
@@ -106,7 +128,7 @@ async fn accept(listener: TcpListener, tls: Option<TlsAcceptor>, state: &Shared)
         let Ok((stream, _)) = listener.accept().await else {
             continue;
         };
-        let (state, tls) = (Arc::clone(state), tls.clone());
+        let (state, tls) = (state.clone(), tls.clone());
         tokio::spawn(async move {
             let cutter = Cutter::of(stream);
             let Ok((stream, cutter)) = cutter else { return };
@@ -142,12 +164,13 @@ impl Cutter {
 
 async fn converse<S>(stream: S, cutter: Cutter, state: Shared, started: Instant)
 where
-    S: AsyncRead + AsyncWrite + Unpin,
+    S: AsyncRead + AsyncWrite + Unpin + Send + 'static,
 {
     let service = service_fn(|request| respond(request, &cutter, &state, started));
     drop(
         hyper::server::conn::http1::Builder::new()
             .serve_connection(TokioIo::new(stream), service)
+            .with_upgrades()
             .await,
     );
 }
@@ -155,13 +178,37 @@ where
 type Response = hyper::Response<Full<Bytes>>;
 
 async fn respond(
-    request: hyper::Request<Incoming>,
+    mut request: hyper::Request<Incoming>,
     cutter: &Cutter,
     state: &Shared,
     started: Instant,
 ) -> Result<Response, std::io::Error> {
+    let key = request.headers().get("sec-websocket-key").cloned();
+    let upgraded = hyper::upgrade::on(&mut request);
     let asked = read(request).await.map_err(std::io::Error::other)?;
-    match state(started.elapsed(), &asked) {
+
+    if let Some((key, sockets)) = key.zip(state.sockets.clone()) {
+        tokio::spawn(async move {
+            if let Ok(stream) = upgraded.await.map(TokioIo::new) {
+                sockets(
+                    WebSocketStream::from_raw_socket(stream, Role::Server, None).await,
+                    &asked,
+                );
+            }
+        });
+        let headers = vec![
+            ("connection", "Upgrade".to_owned()),
+            ("upgrade", "websocket".to_owned()),
+            ("sec-websocket-accept", derive_accept_key(key.as_bytes())),
+        ];
+        return wire(Answer {
+            status: 101,
+            headers,
+            body: Vec::new(),
+        });
+    }
+
+    match (state.react)(started.elapsed(), &asked) {
         Reaction::Answer(answer) => wire(answer),
         Reaction::Reset => {
             cutter.cut();

@@ -25,6 +25,12 @@ pub(super) fn list<'de, D: Deserializer<'de>>(input: D) -> Result<Vec<u64>, D::E
         .collect())
 }
 
+pub(crate) fn optional_list<'de, D: Deserializer<'de>>(
+    input: D,
+) -> Result<Option<Vec<u64>>, D::Error> {
+    list(input).map(Some)
+}
+
 pub(super) fn optional<'de, D: Deserializer<'de>>(input: D) -> Result<Option<u64>, D::Error> {
     Ok(Option::deserialize(input)?.map(|Id(id)| id))
 }

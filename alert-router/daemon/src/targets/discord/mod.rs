@@ -6,12 +6,12 @@
 //! prints tokens in its errors.
 
 mod graph;
-mod id;
+pub(crate) mod id;
 mod quotas;
 mod rate_limiter;
 pub mod reactions;
 pub mod request;
-mod response;
+pub(crate) mod response;
 mod setup;
 pub mod transport;
 pub mod webhook_url;
@@ -162,6 +162,22 @@ pub(crate) fn start(
     Ok(webhooks)
 }
 
+/// A client with the user agent that Discord requires.
+pub(crate) fn client(
+    credentials: &Credentials,
+    extra_root_file: Option<&Path>,
+    plain_loopback: bool,
+) -> Result<Client> {
+    let home =
+        gjallarhorn_release::published("README.md").unwrap_or_else(|| "gjallarhorn".to_owned());
+    let settings = Settings {
+        user_agent: format!("DiscordBot ({home}, {})", env!("CARGO_PKG_VERSION")),
+        plain_loopback,
+        ..credentials.client_settings(extra_root_file)
+    };
+    Ok(Client::new(settings)?)
+}
+
 impl Discord {
     fn mentions(&self, severity: Severity) -> Mentions {
         let Mention { roles, users } = match severity {
@@ -174,16 +190,8 @@ impl Discord {
 
     /// An HTTPS client for Discord, or for a fake one if the configuration says so.
     fn client(&self, credentials: &Credentials) -> Result<Client> {
-        // Discord requires this form.
-        let home =
-            gjallarhorn_release::published("README.md").unwrap_or_else(|| "gjallarhorn".to_owned());
-        let user_agent = format!("DiscordBot ({home}, {})", env!("CARGO_PKG_VERSION"));
-        let settings = Settings {
-            user_agent,
-            plain_loopback: self.allow_http_loopback,
-            ..credentials.client_settings(self.extra_root_file.as_deref())
-        };
-        Ok(Client::new(settings)?)
+        let root = self.extra_root_file.as_deref();
+        client(credentials, root, self.allow_http_loopback)
     }
 
     fn url(&self, credentials: &Credentials) -> Result<WebhookUrl> {

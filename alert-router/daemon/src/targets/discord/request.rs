@@ -44,7 +44,7 @@ impl Body {
         Body::form(json, &File::text(name, file.to_vec()))
     }
 
-    fn form(json: &[u8], file: &File) -> Self {
+    pub(crate) fn form(json: &[u8], file: &File) -> Self {
         let (content_type, bytes) = form::encode(&[("payload_json", json)], "files[0]", file);
         Body {
             content_type,
@@ -73,7 +73,15 @@ pub(super) async fn exchange(
     url: &Secret,
     body: Option<Body>,
 ) -> Result<(Response, Bytes), NoResponse> {
-    let mut request = Request::new(method, url.reveal())?;
+    exchange_request(client, Request::new(method, url.reveal())?, body).await
+}
+
+/// The same for a request that may have headers.
+pub(crate) async fn exchange_request(
+    client: &Client,
+    mut request: Request,
+    body: Option<Body>,
+) -> Result<(Response, Bytes), NoResponse> {
     if let Some(body) = body {
         request = request
             .header("content-type", &body.content_type)?
@@ -189,7 +197,7 @@ fn buttons(links: &[Link]) -> Vec<CreateActionRow> {
     }
 }
 
-fn embed(card: &Embed) -> CreateEmbed {
+pub(crate) fn embed(card: &Embed) -> CreateEmbed {
     let mut embed = CreateEmbed::new().colour(card.color);
     if !card.title.is_empty() {
         embed = embed.title(&card.title);

@@ -15,7 +15,7 @@ use super::daemon::Daemon;
 use super::program::ALERTMANAGER;
 use super::{File, Record, alertmanager, machine, network, pair_access};
 use crate::flags::{Options, SetupOptions};
-use crate::setup::{files, first_target, offers, partner, questions};
+use crate::setup::{discord_commands, files, first_target, offers, partner, questions};
 
 /// For how many seconds the Watchdog alert may be missing. With our route it arrives every one or
 /// two minutes.
@@ -42,6 +42,7 @@ pub(super) fn ask(
         record.files.is_empty() && old.heartbeat.is_none() && !flags.yes && stdin().is_terminal();
     questions::ask_heartbeat(&mut new, &mut setup, flags)?;
     setup.asks = false;
+    discord_commands::ask(&mut new, &mut setup, flags)?;
     partner::set(&mut new, &mut setup, flags)?;
     questions::listen(&mut new, &setup, options, flags)?;
     // The buttons of a message and the wall are used from other machines. With an `external_url`,

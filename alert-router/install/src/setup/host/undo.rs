@@ -116,7 +116,7 @@ fn staying(record: &Record, config_file: &Path, config: &Config) -> Result<Vec<P
         config_file.display()
     ));
     Ok(config
-        .secret_files()
+        .all_secret_files()
         .iter()
         .map(|secret| secret.to_string().into())
         .chain([config_file.into()])

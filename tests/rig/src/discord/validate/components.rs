@@ -64,7 +64,7 @@ fn check_row(complaints: &mut Complaints, path: &str, row: &Value) {
     }
 }
 
-fn check_button(complaints: &mut Complaints, path: &str, button: &Value) {
+pub(super) fn check_button(complaints: &mut Complaints, path: &str, button: &Value) {
     let at = |key: &str| format!("{path}.{key}");
     if button["type"].as_u64() != Some(BUTTON) {
         complaints.add(

@@ -2,6 +2,7 @@
 
 mod components;
 mod embeds;
+pub(crate) mod interactive;
 mod text;
 
 use serde_json::{Map, Value, json};

@@ -1,0 +1,46 @@
+//! `/explain`: the text of the command line.
+
+use std::path::Path;
+
+use gjallarhorn_daemon::control::present::Present;
+use gjallarhorn_daemon::discord_commands::Reply;
+use gjallarhorn_daemon::explain::{Words, about_words, lately};
+use gjallarhorn_service::runtime;
+
+use super::Commands;
+
+impl Commands {
+    pub(super) async fn explain(&self, words: String) -> Reply {
+        let words = words.trim().to_owned();
+        let mut card = self.card(format!("Explain {words}").trim_end());
+
+        let (config, shared) = (self.config.clone(), self.status.controls.shared.clone());
+        let read = move |directory: &Path| {
+            if words.is_empty() {
+                return lately(directory);
+            }
+            let present = async |ids: &[&str]| {
+                Ok(Present::of(&shared.engine(), &Words::new(&words), ids).without_settings())
+            };
+            // It reads the journal between its requests, so it gets an event loop of its own.
+            let told = about_words(&config, &words, present, shared.clock.now());
+            let told = runtime::block_on(async { anyhow::Ok(told.await?.text) });
+            Ok(told.unwrap_or_else(|error| format!("{error:#}")))
+        };
+        let text = self.status.ledger.text(read).await;
+        let text = text.unwrap_or_else(|failure| String::from_utf8_lossy(&failure.body).into());
+
+        // The lines below a title are indented, and Discord would not show that.
+        for paragraph in text.split("\n\n") {
+            let mut lines = paragraph.lines().peekable();
+            let first = lines.next().unwrap_or_default();
+            if lines.peek().is_some_and(|next| next.starts_with(' ')) {
+                card.stressed(first, "");
+            } else {
+                card.paragraph(first);
+            }
+            lines.for_each(|line| card.line(line));
+        }
+        card.finish(Vec::new(), None)
+    }
+}
