@@ -220,7 +220,7 @@ needs='dist/*_amd64.deb' step 'faults right after setup' tests 'test(/^ordinary_
 needs='dist/*_arm64.deb' release_step 'the packages on a Raspberry Pi' tests 'test(/^pi::install::/)'
 # Everything that has no step of its own, so that no ignored test is left out. The emulators and the longest waits are separate steps,
 # because each part takes hours.
-others='not test(/^(kubernetes|charts|healthy_cluster|monitoring_host|ordinary_life|restore|sick_node|releases::(live|publishing)|restarts::upgrade|(guest|pi)::install|backup::(drill|kopia|kubernetes|minio|velero)|troubles::(cluster|stores))::/)'
+others='not test(/^(kubernetes|charts|healthy_cluster|monitoring_host|ordinary_life|restore|sick_node|releases::(live|publishing)|restarts::upgrade|(guest|pi)::install|backup::(drill|kopia|kubernetes|minio|velero)|troubles::(cluster|stores)|discord_commands::judges)::/)'
 pools='test(/^guest::/)'
 board='test(/^pi::/)'
 waiting='test(/^(gaps|restarts|troubles|two_routers::faults)::/)'
@@ -236,6 +236,7 @@ needs=GJALLARHORN_SEALED_SECRETS step 'a secret that cannot be decrypted' tests 
 needs=GJALLARHORN_STACK step "sick nodes beside the rules of MicroK8s' addon" tests 'test(/^sick_node::/)' AT_ONCE=2
 step 'missing data and restarts' tests 'test(/^(gaps|restarts)::/) - test(/^restarts::upgrade::/)' AT_ONCE=2
 step 'mistakes in the files of both programs' tests 'test(/^mistakes::/)' AT_ONCE=3
+needs=GJALLARHORN_DISCORD_OPENAPI step 'the fake Discord beside its description and discord.py' tests 'test(/^discord_commands::judges::/)'
 step 'the cures of alerts about pools' tests 'test(/^cures::zfs::/)'
 step 'two routers and 50 faults' tests 'test(/^two_routers::faults::/)'
 step 'the rules with Prometheus of Debian unstable' env GJALLARHORN_PEERS=newest tests/rig/peers/peer.sh promtool test rules rules/tests/*.yaml

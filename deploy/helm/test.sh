@@ -200,6 +200,10 @@ render --values "$work/mention.yaml"
 has 1234567890123456789 "an id of Discord is changed"
 mention 1234567890123456789
 refused 'put each id in quotes' --values "$work/mention.yaml"
+echo 'router: {config: {discord_commands: {users: [1234567890123456789]}}}' >"$work/users.yaml"
+refused 'put each id in quotes' --values "$work/users.yaml"
+render --set discordSecret=mine
+has /etc/gjallarhorn/secrets/mine/bot-token "the router does not look for the token of a bot"
 
 # A copy as Flux has it, with the commit in its version, and after `make package`.
 cp -rL "$chart" "$work/copy"

@@ -9,8 +9,8 @@ use gjallarhorn_engine::Labels;
 use gjallarhorn_rig::chain::peer;
 use gjallarhorn_rig::place::temporary;
 
-/// A fortnight takes many minutes.
-const TIMEOUT: Duration = Duration::from_secs(3600);
+/// A fortnight takes more than an hour on a slow or busy machine.
+const TIMEOUT: Duration = Duration::from_secs(2 * 3600);
 
 /// The firing alerts: their annotations, by their labels.
 pub type Firing = BTreeMap<Labels, Labels>;

@@ -141,8 +141,11 @@ fn reactions(group: &Group, policy: &Policy, now: Timestamp) -> Vec<(Reaction, S
 
     let mutes = group.mutes().filter(|mute| mute.lasts(now));
     if let Some(until) = mutes.map(|mute| mute.until).max() {
+        // An alert that another one explains cannot ring, and is muted all the same.
+        let covers_all = group.firing().all(|alert| group.mute_of(alert).is_some());
         let what = match group.muted_until() {
             Some(_) => "🔕",
+            None if group.episode.open && covers_all => "🔕",
             None if group.episode.open => "🔕 on some of its alerts",
             None => "over, 🔕 stands",
         };

@@ -94,7 +94,7 @@ fn a_runbook_has_the_values_of_its_alert_and_leads_to_its_procedures() -> Result
 #[test]
 fn a_completion_has_the_open_alerts_and_then_those_that_have_ended() -> Result<()> {
     let home = Home::start("")?;
-    // Another project's alert needs no evidence for its end.
+    // Without Prometheus, the end of another project's alert is grey.
     let mut usb = crate::actions::alert("usb");
     post(&home.router, "a", &[degraded("tank", "d1")])?;
     post(&home.router, "b", &[usb.clone()])?;
@@ -104,12 +104,11 @@ fn a_completion_has_the_open_alerts_and_then_those_that_have_ended() -> Result<(
 
     let both = until("the end in the journal", DEFAULT_TIMEOUT, || {
         let choices = home.owner.begin("alert", "POO").ok()?.choices().ok()?;
-        (choices.len() == 2 && !choices[1].0.starts_with('🔴')).then_some(choices)
+        (choices.len() == 2 && choices[1].0.starts_with('⚪')).then_some(choices)
     })?;
-    assert!(both[1].0.starts_with('✅'), "{both:?}");
     assert!(both[0].0.starts_with("🔴 odin: pool tank"), "{both:?}");
     let ended = home.owner.ask("alert", &[("which", &both[1].1)])?;
-    assert!(ended.content().starts_with("✅ odin: pool usb"), "{ended}");
+    assert!(ended.content().starts_with("⚪ odin: pool usb"), "{ended}");
     assert!(!ended.has("Until it is fixed"), "{ended}");
 
     has(

@@ -99,10 +99,11 @@ fn the_owner_reads_mutes_hears_of_a_second_disk_and_sees_the_house_healthy() -> 
         &house(&home, "🔴 1 critical")?,
         "No messages about odin until",
     );
-    has(
-        &told(home.owner.ask("explain", &[("words", "odin tank")])?),
-        "pressed “I'm on it”",
-    );
+    // The journal may be ten seconds behind.
+    told(until("the user in the story", DEFAULT_TIMEOUT, || {
+        let story = home.owner.ask("explain", &[("words", "odin tank")]).ok()?;
+        story.has("pressed “I'm on it”").then_some(story)
+    })?);
 
     machine.swap("2.3.9/healed")?;
     house(&home, "✅ All is well")?;
