@@ -105,7 +105,8 @@ fn the_owner_reads_mutes_hears_of_a_second_disk_and_sees_the_house_healthy() -> 
         story.has("pressed “I'm on it”").then_some(story)
     })?);
 
-    machine.swap("2.3.9/healed")?;
+    // The disks are back, and the pool has been scrubbed.
+    machine.swap("2.3.9/healthy")?;
     house(&home, "✅ All is well")?;
     has(
         &told(home.owner.press(&started, "End the maintenance")?),
