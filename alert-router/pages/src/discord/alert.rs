@@ -205,8 +205,8 @@ fn tell(card: &mut Card<'_>, page: &Page<'_>) {
     // A button mutes all of them, so the person has to see them.
     if found.alerts.len() > 1 {
         let alerts = found.alerts.iter().map(|alert| match alert.is_firing {
-            true => alert.text.clone(),
-            false => format!("{} (ended)", alert.text),
+            true => format!("• {}", alert.text),
+            false => format!("• {} (ended)", alert.text),
         });
         let more = found.live.as_ref().map_or(0, |live| live.more_alerts);
         card.list(

@@ -37,7 +37,10 @@ impl Commands {
 
         card.list("Open", overview.open_lines(now));
         let muted = muted.iter().filter(|entry| !entry.is_wait());
-        card.list("Muted", muted.map(with_undo));
+        card.list(
+            "Muted",
+            muted.map(|entry| format!("• {}", with_undo(entry))),
+        );
         let answers = overview.house.answers(Length::Short).into_iter();
         for answer in answers.filter(|answer| SHOWN.contains(&answer.title)) {
             let lines = answer

@@ -105,7 +105,7 @@ fn placeholders(runbook: &Filled, text: &str) -> Vec<String> {
         .keys()
         .filter(|name| !runbook.open.contains(*name));
     let filled = named(filled.collect()).map(|names| format!("Filled in for this alert: {names}."));
-    let open =
-        named(runbook.open.iter().collect()).map(|names| format!("Replace yourself: {names}."));
+    let open = named(runbook.open.iter().collect())
+        .map(|names| format!("Put in your own value for {names}."));
     filled.into_iter().chain(open).collect()
 }

@@ -27,8 +27,13 @@ fn house(home: &Home, line: &str) -> Result<Shown> {
             .field("Open")
             .into_iter()
             .chain(answer.field("Muted"));
-        let mut facts =
-            lines.filter_map(|line| line.split(" (began").next()?.split(". Undo").next());
+        let mut facts = lines.filter_map(|line| {
+            line.trim_start_matches("• ")
+                .split(" (began")
+                .next()?
+                .split(". Undo")
+                .next()
+        });
         let agrees = printed.starts_with(title)
             && page.contains(title)
             && facts.all(|fact| printed.contains(fact));
