@@ -460,8 +460,11 @@ groups:
       # use, it gets another.
       or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-hosts"}[1ms]) and on (job, instance) node_uname_info{instance!~"(?:[0-9.]+|\\[.*\\]):\\d+"} unless on (alertname, severity, alert_id) gjallarhorn:current)
       or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-hosts"}[1ms]) unless on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
-      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-hosts"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
-      or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-hosts"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
+      or on (alertname, severity, alert_key) (
+        topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-hosts"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
+        or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-hosts"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
+      ) unless on (alertname, severity, alert_key) (gjallarhorn:fault{alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+",alert_key!~"\t[0-9.]+[:\t].*|\t\\[.*"} and on (job, instance) node_uname_info
+      unless gjallarhorn:fault offset 90s)
       or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-hosts",alert_state=~"open|clearing|unproven"}[1ms])
         # Data shows health only if the rule before this one has worked.
         unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-hosts",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-hosts"}[1ms]))

@@ -60,6 +60,28 @@ tests:
       - {eval_time: 31m, expr: 'count by (alert_state) (gjallarhorn:alert:state{alertname="HostDiskFull"})', exp_samples: [{labels: '{alert_state="healthy"}', value: 1}]}
       - {eval_time: 30m, expr: 'count by (job) (count_over_time(ALERTS{alertname="HostDiskFull"}[1h]))', exp_samples: [{labels: '{job="gjallarhorn-exporter"}', value: 1}]}
 
+  - name: an alert has the name of its host, although a node_exporter with an address sees the fault first
+    interval: 1m
+    input_series:
+      - {series: 'host_name_info{job="gjallarhorn-exporter",instance="pi-2",nodename="pi-2"}', values: 1x20}
+      - {series: 'host_filesystem_size_bytes{job="gjallarhorn-exporter",instance="pi-2",device="/dev/sda2",fstype="ext4",mountpoint="/"}', values: 3e10x20}
+      - {series: 'host_filesystem_avail_bytes{job="gjallarhorn-exporter",instance="pi-2",device="/dev/sda2",fstype="ext4",mountpoint="/"}', values: 2e10x6 1e9x13}
+      - {series: 'node_uname_info{job="node",instance="10.0.0.5:9100",nodename="pi-2"}', values: 1x20}
+      - {series: 'node_filesystem_size_bytes{job="node",instance="10.0.0.5:9100",device="/dev/sda2",fstype="ext4",mountpoint="/"}', values: 3e10x20}
+      - {series: 'node_filesystem_avail_bytes{job="node",instance="10.0.0.5:9100",device="/dev/sda2",fstype="ext4",mountpoint="/"}', values: 2e10x4 1e9x15}
+    promql_expr_test:
+      - {eval_time: 12m, expr: 'count by (instance) (count_over_time(ALERTS{alertname="HostDiskFull"}[1h]))', exp_samples: [{labels: '{instance="pi-2"}', value: 1}]}
+
+  - name: a fault that only such a node_exporter sees rings two minutes later
+    interval: 1m
+    input_series:
+      - {series: 'host_name_info{job="gjallarhorn-exporter",instance="pi-2",nodename="pi-2"}', values: 1x20}
+      - {series: 'node_uname_info{job="node",instance="10.0.0.5:9100",nodename="pi-2"}', values: 1x20}
+      - {series: 'node_filesystem_size_bytes{job="node",instance="10.0.0.5:9100",device="/dev/sda2",fstype="ext4",mountpoint="/"}', values: 3e10x20}
+      - {series: 'node_filesystem_avail_bytes{job="node",instance="10.0.0.5:9100",device="/dev/sda2",fstype="ext4",mountpoint="/"}', values: 2e10x4 1e9x15}
+    promql_expr_test:
+      - {eval_time: 12m, expr: 'count by (job) (ALERTS{alertname="HostDiskFull",alertstate="firing"})', exp_samples: [{labels: '{job="node"}', value: 1}]}
+
   - name: an alert of a node_exporter that is named by its address keeps its labels when the host role comes
     interval: 1m
     input_series:

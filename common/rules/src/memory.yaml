@@ -12,13 +12,19 @@ terms:
   lasted: gjallarhorn:alert:lasted{${group}}
   value: gjallarhorn:alert:value{${group}}
   checked: last_over_time(gjallarhorn:check{${group},alert_state=""}[1ms])
-  # The faults that both the host role and node_exporter can see. Their key is the host and the subject, or else the device, chip or unit.
+  # The alerts that work from both the host role and node_exporter.
+  of_both: Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected
+  # Their faults. The key is the host and the subject, or else the device, chip or unit.
   of_machine: |-
     label_replace(label_join(
-      last_over_time(gjallarhorn:check{${group},alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])
+      last_over_time(gjallarhorn:check{${group},alert_state="",alertname=~"${of_both}"}[1ms])
       * on (job, instance) group_left (alert_key) topk by (job, instance) (1, last_over_time(gjallarhorn:term:machines[1ms]) or last_over_time(gjallarhorn:term:house_machines[1ms])),
       "alert_key", "\t", "alert_key", "device", "chip", "name", "alert_subject"
     ), "alert_key", "\t$1\t$2$3", "alert_key", "(?s)(.*?)\t(?:.*?\t.*?\t.*?\t(.+)|(.*?)\t*)")
+  # Those that a node_exporter with an address has only just found on a host with a name. The host role may see them an evaluation later.
+  too_new: |-
+    gjallarhorn:fault{alertname=~"${of_both}",instance=~"${address}",alert_key!~"\t[0-9.]+[:\t].*|\t\\[.*"} and on (job, instance) node_uname_info
+    unless gjallarhorn:fault offset 90s
   found: last_over_time(gjallarhorn:fault{${group}}[1ms])
   healthy: last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
   fault: last_over_time(gjallarhorn:alert:observed{${group},alert_state="fault"}[1ms])
@@ -110,8 +116,10 @@ after:
       # use, it gets another.
       or on ${key} topk by ${key} (1, ${found} and on (job, instance) node_uname_info{instance!~"${address}"} unless on ${alert} ${any_current})
       or on ${key} topk by ${key} (1, ${found} unless on (job, instance) node_uname_info unless on ${alert} ${any_current})
-      or on ${key} topk by ${key} (1, ${found} unless on ${alert} ${any_current})
-      or on ${key} label_join(topk by ${key} (1, ${found}), "alert_id", "/", "alert_id", "alert_subject")
+      or on ${key} (
+        topk by ${key} (1, ${found} unless on ${alert} ${any_current})
+        or on ${key} label_join(topk by ${key} (1, ${found}), "alert_id", "/", "alert_id", "alert_subject")
+      ) unless on ${key} (${too_new})
       or on ${alert} last_over_time(gjallarhorn:check{${group},alert_state=~"open|clearing|unproven"}[1ms])
         # Data shows health only if the rule before this one has worked.
         unless on () (${checked} unless on () ${found})
