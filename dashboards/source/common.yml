@@ -58,7 +58,8 @@ terms:
   unanswered: "%1 and on (job, instance) up == 0"
   scraped: "%1 and on (job, instance) up == 1"
   # The same happens to a series that the next scrape lacks. This has those of the selector %1 from the latest one, without their values.
-  latest: timestamp(%1) >= on (job, instance) group_left () timestamp(up)
+  # A kubelet is several targets with one job and one instance.
+  latest: timestamp(%1) >= on (job, instance) group_left () max by (job, instance) (timestamp(up))
   # What a house has: the series of the selector %1 of the last day.
   had: last_over_time(%1[1d])
   # For so long a thing has "no data" after it has disappeared: somebody sees in the morning what happened at night.

@@ -30,8 +30,10 @@ pub(super) fn fresh(query: &str) -> String {
 /// The same for the series of `query` that have the labels of `metric`, and only if the latest
 /// scrape had that. Those that it lacks would stay for as long.
 pub(super) fn latest(query: &str, metric: &str) -> String {
+    // A kubelet is several targets with one job and one instance.
+    let scraped = "max by (job, instance) (timestamp(up))";
     fresh(&format!(
-        "({query}) and timestamp({metric}) >= on (job, instance) group_left () timestamp(up)"
+        "({query}) and timestamp({metric}) >= on (job, instance) group_left () {scraped}"
     ))
 }
 

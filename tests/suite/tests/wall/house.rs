@@ -169,6 +169,12 @@ impl House {
         let mut lines = self.series_of_alerts();
         // The chart's pod for backups has the name of the cluster.
         lines.push(r#"up{job="gjallarhorn-exporter-backup",instance="microk8s"} 1"#.to_owned());
+        // kube-prometheus-stack scrapes a kubelet several times, with one job and one instance.
+        for path in ["/metrics", "/metrics/cadvisor"] {
+            let labels =
+                format!(r#"job="kubelet",instance="10.0.0.2:10250",metrics_path="{path}""#);
+            lines.push(format!("up{{{labels}}} 1"));
+        }
         let mut add = |host: usize, metric: &str, labels: &str, value: u64| {
             let host = self.host(host);
             lines.push(format!(
