@@ -90,8 +90,8 @@ impl Client {
         })
     }
 
-    /// Sends a request that asks for another protocol, such as WebSocket. Returns the headers of the
-    /// response and the connection, which then has no deadline.
+    /// Sends a request that asks for another protocol, such as WebSocket. Returns the headers of
+    /// the response and the connection, which then has no deadline.
     ///
     /// # Errors
     /// As [`Client::send`]; `malformed` with [`Error::status`] if the server does not switch.

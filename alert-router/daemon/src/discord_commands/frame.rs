@@ -1,5 +1,5 @@
-//! Reads the frames of Discord's gateway. Only the fields that are used are looked at, so that a new
-//! kind of component or option spoils nothing.
+//! Reads the frames of Discord's gateway. Only the fields that are used are looked at, so that a
+//! new kind of component or option spoils nothing.
 //!
 //! Source: Discord's API documentation, "Gateway Events" and "Receiving and Responding".
 

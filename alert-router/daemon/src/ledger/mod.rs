@@ -271,7 +271,7 @@ fn attempt(row: &Row<'_>) -> rusqlite::Result<Line> {
                 message.unwrap_or_default()
             )
         }
-        _ => "no answer yet".into(),
+        _ => "not confirmed yet".into(),
     };
     Ok(Line {
         seq: row.get(0)?,

@@ -131,7 +131,7 @@ impl Attempt {
                 let (count, last) = (self.count, later_time(self.at_ms, self.last_ms));
                 format!(", failed {count} times, the last at {last} ({why})")
             }
-            None => ", no answer yet".into(),
+            None => ", not confirmed yet".into(),
         };
         format!("{}: {}{failure}", self.target, self.what)
     }

@@ -79,7 +79,7 @@ impl Draft {
         }
     }
 
-    /// The same for a router whose commands work in Discord. A message about a fault then names one.
+    /// The same for a router whose commands work in Discord. A fault's message then names one.
     #[must_use]
     pub fn with_commands(mut self) -> Self {
         let content = &mut self.content;

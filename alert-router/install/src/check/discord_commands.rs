@@ -12,8 +12,9 @@ use gjallarhorn_service::secret::environment;
 use super::finding::Finding;
 use crate::local;
 
-const NOT_CONNECTED: &str = "the running router is not connected to Discord. It reads a new token \
-                             within a minute, and tries again within ten. Its log has the reason";
+const NOT_CONNECTED: &str = "the running router is not connected to Discord. If you have just \
+                             added the section, reload the router. It reads a new token within a \
+                             minute, and tries again within ten. Its log has the reason";
 
 pub(super) async fn look(
     config: &Config,

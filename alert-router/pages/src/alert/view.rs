@@ -222,7 +222,7 @@ impl Page<'_> {
 
         if let Some(until) = self.muted_until() {
             let rest = format!(
-                " what was shown then, until that is fixed, or until {}.",
+                " this fault until it is fixed, but not beyond {}.",
                 time(until)
             );
             all.push(("A 🔕 mutes".to_owned(), rest));

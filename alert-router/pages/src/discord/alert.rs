@@ -32,7 +32,8 @@ impl Commands {
         match value.as_deref().and_then(Press::parse) {
             Some(Press::Show(place)) => self.alert(&place, None).await,
             _ if typed.trim().is_empty() => self.house(Some("No alert is open.")).await,
-            _ => self.house(Some("No alert has these words.")).await,
+            // The fault may still wait in Prometheus, or be silenced in Alertmanager.
+            _ => self.explain(typed, Some("No alert has these words.")).await,
         }
     }
 
@@ -49,13 +50,19 @@ impl Commands {
         let group = place.address.group.clone();
 
         // This comes first, so that a crash leaves no action without its user.
-        let pressed = format!("pressed “{}”", buttons::label(button));
-        self.record(user, &pressed, Some(group.clone())).await;
+        let label = buttons::label(button);
+        self.record(user, &format!("pressed “{label}”"), Some(group.clone()))
+            .await;
 
         let (controls, alertmanagers) = (&self.alerts.controls, self.alerts.alertmanagers.as_ref());
-        let done = buttons::press(controls, alertmanagers, &found, group, button, seen).await;
+        let done = buttons::press(controls, alertmanagers, &found, group.clone(), button, seen);
+        let failure = done.await.err().map(|error| format!("{error:#}."));
+        if failure.is_some() {
+            self.record(user, &format!("had no success with “{label}”"), Some(group))
+                .await;
+        }
+
         self.status.mutes.forget().await;
-        let failure = done.err().map(|error| format!("{error:#}."));
         self.alert(place, failure).await
     }
 

@@ -17,8 +17,8 @@ use crate::status::overview::in_order;
 
 /// The most entries that Discord takes in a menu or a completion.
 pub(super) const MAX_CHOICES: usize = 25;
-/// How long a completion waits for the journal or for Prometheus. Discord waits three seconds, and a
-/// standby uses one of them.
+/// How long a completion waits for the journal or for Prometheus. Discord waits three seconds, and
+/// a standby uses one of them.
 pub(super) const DEADLINE: Duration = Duration::from_millis(700);
 
 impl Commands {
@@ -50,9 +50,11 @@ impl Commands {
     pub(super) async fn alerts_named(&self, typed: &str) -> Vec<Choice> {
         let mut choices = self.open_alerts(typed);
 
+        // The journal knows a host without its port.
+        let words = typed.split_whitespace();
+        let words = Vec::from_iter(words.filter_map(|word| word.split(':').next()));
         let filter = Filter {
-            words: typed.to_owned(),
-            is_open: Some(false),
+            words: words.join(" "),
             ..Filter::default()
         };
         let read =
@@ -60,9 +62,13 @@ impl Commands {
         let ended = timeout(DEADLINE, self.status.ledger.if_quick(read)).await;
         let (ended, _) = ended.ok().flatten().unwrap_or_default();
 
-        let ended = ended
-            .iter()
-            .filter(|one| !one.is_maintenance && !one.is_absence());
+        // The journal may be ten seconds behind, so the engine says what is still open.
+        let open = self.status.controls.shared.engine().firing_groups();
+        let ended = ended.iter().filter(|one| {
+            let is_it =
+                |group: &FiringGroup| group.id.0 == one.group && group.episode == one.number;
+            !one.is_maintenance && !one.is_absence() && !open.iter().any(is_it)
+        });
         choices.extend(ended.map(|episode| self.choice_of_ended(episode)));
         choices.truncate(MAX_CHOICES);
         choices

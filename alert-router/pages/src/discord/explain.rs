@@ -8,11 +8,20 @@ use gjallarhorn_daemon::explain::{Words, about_words, lately};
 use gjallarhorn_service::runtime;
 
 use super::Commands;
+use super::house::list_muted;
 
 impl Commands {
-    pub(super) async fn explain(&self, words: String) -> Reply {
+    /// `note` says why a person gets this in place of another answer.
+    pub(super) async fn explain(&self, words: &str, note: Option<&str>) -> Reply {
         let words = words.trim().to_owned();
         let mut card = self.card(format!("Explain {words}").trim_end());
+        if let Some(note) = note {
+            card.stressed(note, "");
+        }
+        // A mute is the most likely reason for a silent phone.
+        if words.is_empty() {
+            list_muted(&mut card, &self.status.mutes.list().await.entries);
+        }
 
         let (config, shared) = (self.config.clone(), self.status.controls.shared.clone());
         let read = move |directory: &Path| {

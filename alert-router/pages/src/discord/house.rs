@@ -6,6 +6,7 @@ use gjallarhorn_daemon::discord_commands::{Reply, Row};
 use gjallarhorn_engine::markup;
 
 use super::Commands;
+use super::card::Card;
 use super::press::Press;
 use crate::facts::muted::Entry;
 use crate::status::overview::look;
@@ -36,11 +37,7 @@ impl Commands {
         }
 
         card.list("Open", overview.open_lines(now));
-        let muted = muted.iter().filter(|entry| !entry.is_wait());
-        card.list(
-            "Muted",
-            muted.map(|entry| format!("• {}", with_undo(entry))),
-        );
+        list_muted(&mut card, &muted);
         let answers = overview.house.answers(Length::Short).into_iter();
         for answer in answers.filter(|answer| SHOWN.contains(&answer.title)) {
             let lines = answer
@@ -64,6 +61,11 @@ impl Commands {
 fn with_mark(verdict: Verdict, text: &str) -> String {
     let mark = markup::mark(worst(verdict), verdict == Verdict::Healthy);
     format!("{mark} {text}")
+}
+
+pub(super) fn list_muted(card: &mut Card<'_>, entries: &[Entry]) {
+    let muted = entries.iter().filter(|entry| !entry.is_wait());
+    card.list("Muted", muted.map(|one| format!("• {}", with_undo(one))));
 }
 
 /// The line of a mute, with the command that ends it.

@@ -2,7 +2,8 @@
 
 use gjallarhorn_daemon::discord_commands::{Choice, Reply, Row, User};
 use gjallarhorn_daemon::text::natural_order;
-use gjallarhorn_engine::WHOLE_HOUSE;
+use gjallarhorn_engine::{GroupId, WHOLE_HOUSE};
+use gjallarhorn_text::host::is_same;
 use tokio::time::timeout;
 
 use super::Commands;
@@ -32,10 +33,11 @@ impl Commands {
         }
 
         // The story is that of its notice, which exists only while the maintenance stands.
-        let notice = || controls.shared.engine().maintenance_notice(host);
         if is_end {
-            self.record(user, &format!("ended the maintenance of {host}"), notice())
-                .await;
+            for (name, notice) in self.standing(host) {
+                let what = format!("ended the maintenance of {name}");
+                self.record(user, &what, notice).await;
+            }
         }
         let text = match carry_out(controls, &wish).await {
             Ok(text) => text,
@@ -43,7 +45,8 @@ impl Commands {
         };
         if !is_end {
             let what = format!("started a maintenance of {host} for {}", wish.written);
-            self.record(user, &what, notice()).await;
+            let notice = controls.shared.engine().maintenance_notice(host);
+            self.record(user, &what, notice).await;
         }
 
         let mut card = self.card(&format!("🔧 Maintenance of {host}"));
@@ -54,6 +57,17 @@ impl Commands {
         }
         buttons.push(Press::House.button("House"));
         card.finish(vec![Row::Buttons(buttons)], None)
+    }
+
+    /// The maintenances of a host in any spelling, each with the group of its notice.
+    fn standing(&self, host: &str) -> Vec<(String, Option<GroupId>)> {
+        let shared = &self.status.controls.shared;
+        let engine = shared.engine();
+        let names = engine.maintenance(shared.clock.now()).map(|(name, _)| name);
+        names
+            .filter(|name| is_same(name, host))
+            .map(|name| (name.to_owned(), engine.maintenance_notice(name)))
+            .collect()
     }
 
     fn refusal(&self, why: &str) -> Reply {

@@ -41,7 +41,7 @@ impl Answers for Commands {
             Order::House => self.house(None).await,
             Order::Alert(typed) => self.typed_alert(&typed).await,
             Order::Maintenance(host, time) => self.maintenance(&host, &time, user).await,
-            Order::Explain(words) => self.explain(words).await,
+            Order::Explain(words) => self.explain(&words, None).await,
             Order::Button(value) => match Press::parse(&value) {
                 Some(Press::House) => self.house(None).await,
                 Some(Press::Show(place)) => self.alert(&place, None).await,

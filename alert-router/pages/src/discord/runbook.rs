@@ -104,7 +104,8 @@ fn placeholders(runbook: &Filled, text: &str) -> Vec<String> {
         .values
         .keys()
         .filter(|name| !runbook.open.contains(*name));
-    let filled = named(filled.collect()).map(|names| format!("Filled in for this alert: {names}."));
+    let filled = named(filled.collect())
+        .map(|names| format!("The commands have this alert's values for {names}."));
     let open = named(runbook.open.iter().collect())
         .map(|names| format!("Put in your own value for {names}."));
     filled.into_iter().chain(open).collect()

@@ -9,7 +9,7 @@ use gjallarhorn_daemon::api::alertmanager::{Alertmanagers, Answer, Standing, USU
 use gjallarhorn_daemon::shared::Shared;
 use gjallarhorn_daemon::text::printable;
 use gjallarhorn_daemon::time::day_and_time;
-use gjallarhorn_engine::{Engine, GroupId, Muted, Reaction, Timestamp};
+use gjallarhorn_engine::{Engine, GroupId, Muted, Timestamp};
 use gjallarhorn_text::shell;
 use tokio::sync::Mutex;
 use tokio::time::{Instant, timeout};
@@ -293,8 +293,7 @@ fn entry(engine: &Engine, muted: &Muted) -> Entry {
     let episode = muted.episode.as_ref();
     let path = episode.map(|(group, episode)| format!("{ALERT_PATH}/{group}/{episode}"));
     let how = match muted.reaction {
-        Some(Reaction::Silence) => Some(format!("{ON_PAGE}, or remove the reaction")),
-        Some(Reaction::Acknowledge) => Some(ON_PAGE.to_owned()),
+        Some(_) => Some(ON_PAGE.to_owned()),
         None if muted.is_silence => Some(format!("{ON_PAGE}, once Alertmanager answers")),
         None => None,
     };

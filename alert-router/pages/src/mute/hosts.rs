@@ -103,7 +103,7 @@ impl Hosts {
         let all = self.others.iter().chain(&self.names);
         let nearest = all.max_by(|one, other| likeness(one).total_cmp(&likeness(other)));
 
-        let unknown = format!("Nothing is known as {wanted}, so this may hold no alert.");
+        let unknown = format!("Nothing is known as {wanted}.");
         match nearest.filter(|name| likeness(name) >= MIN_SIMILARITY) {
             Some(name) => format!("{unknown} Did you mean {name}?"),
             None if self.is_complete => {
@@ -136,11 +136,11 @@ mod tests {
         );
         assert_eq!(
             hosts.warning("oddin").unwrap(),
-            "Nothing is known as oddin, so this may hold no alert. Did you mean odin.home.arpa?"
+            "Nothing is known as oddin. Did you mean odin.home.arpa?"
         );
         assert_eq!(
             hosts.warning("pi").unwrap(),
-            "Nothing is known as pi, so this may hold no alert. Did you mean pi-2?"
+            "Nothing is known as pi. Did you mean pi-2?"
         );
         assert_eq!(hosts.warning("wiki.example.org"), None);
         assert!(

@@ -68,7 +68,8 @@ pub(crate) async fn make(
 
 pub(super) async fn in_time<T>(asking: impl Future<Output = Result<T>>) -> Result<T> {
     let answer = tokio::time::timeout(DEADLINE, asking).await;
-    answer.map_err(|_| anyhow!("Alertmanager does not answer"))?
+    let answer = answer.map_err(|_| anyhow!("Alertmanager does not answer"))?;
+    answer.context("Alertmanager has failed")
 }
 
 /// Whether an alert comes from a Prometheus of the operator that sends to the Alertmanager with

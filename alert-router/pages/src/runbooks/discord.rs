@@ -152,7 +152,7 @@ impl Writer {
             let name = name.trim_start_matches('/').split('#').next();
             self.book.others.extend(name.map(str::to_owned));
         } else if url.starts_with('/') {
-            " (in the manual)".clone_into(&mut self.link_end);
+            " (a page of the manual)".clone_into(&mut self.link_end);
         }
     }
 

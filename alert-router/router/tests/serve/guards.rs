@@ -108,7 +108,8 @@ fn without_a_token_only_commands_on_its_machine_change_the_router() {
     );
     let (status, printed) = router.command(&["maintenance", "oddin", "2h"]);
     assert!(
-        status == Some(0) && printed.starts_with("Warning: Nothing is known as oddin, so this may hold no alert. Did you mean odin?\n"),
+        status == Some(0)
+            && printed.starts_with("Warning: Nothing is known as oddin. Did you mean odin?\n"),
         "{printed}"
     );
 }

@@ -98,10 +98,20 @@ fn a_completion_has_the_open_alerts_and_then_those_that_have_ended() -> Result<(
     let mut usb = crate::actions::alert("usb");
     post(&home.router, "a", &[degraded("tank", "d1")])?;
     post(&home.router, "b", &[usb.clone()])?;
-    shown(&home.discord, "pool usb")?;
+    until("the alert in the journal", DEFAULT_TIMEOUT, || {
+        let history = home.router.program("history").ok()?.run(DEFAULT_TIMEOUT);
+        history.ok()?.contains("pool usb").then_some(())
+    })?;
     (usb["status"], usb["endsAt"]) = ("resolved".into(), "2026-12-01T03:00:00Z".into());
     post(&home.router, "b", &[usb])?;
 
+    // It is found at once, also with a port. The journal gets its mark a little later.
+    until("the end", DEFAULT_TIMEOUT, || {
+        let house = home.owner.ask("house", &[]).ok()?;
+        (!house.has("pool usb")).then_some(())
+    })?;
+    let at_once = home.owner.begin("alert", "odin:9100 usb")?.choices()?;
+    assert_eq!(at_once.len(), 1, "{at_once:?}");
     let both = until("the end in the journal", DEFAULT_TIMEOUT, || {
         let choices = home.owner.begin("alert", "POO").ok()?.choices().ok()?;
         (choices.len() == 2 && choices[1].0.starts_with('⚪')).then_some(choices)
@@ -111,10 +121,9 @@ fn a_completion_has_the_open_alerts_and_then_those_that_have_ended() -> Result<(
     assert!(ended.content().starts_with("⚪ odin: pool usb"), "{ended}");
     assert!(!ended.has("Until it is fixed"), "{ended}");
 
-    has(
-        &home.owner.ask("alert", &[("which", "thor")])?,
-        "No alert has these words",
-    );
+    let none = home.owner.ask("alert", &[("which", "thor")])?;
+    has(&none, "No alert has these words");
+    has(&none, "Explain thor");
     home.is_clean()
 }
 
@@ -201,6 +210,29 @@ fn explain_says_what_the_command_line_says() -> Result<()> {
     until("the held alert", DEFAULT_TIMEOUT, || {
         let lately = home.owner.ask("explain", &[]).ok()?;
         lately.has("Alerts that are held").then_some(())
+    })?;
+    has(&home.owner.ask("explain", &[])?, "No messages about odin");
+    home.is_clean()
+}
+
+#[test]
+fn the_record_has_what_was_done_and_what_has_failed() -> Result<()> {
+    let home = Home::start("alertmanagers: ['http://127.0.0.1:1']\n")?;
+    for (host, time) in [("thor", "0s"), ("odin", "1h"), ("Odin", "0s")] {
+        home.owner
+            .ask("maintenance", &[("host", host), ("time", time)])?;
+    }
+    let log = home.router.log();
+    assert!(log.contains("ended the maintenance of odin"), "{log}");
+    assert!(!log.contains("ended the maintenance of thor"), "{log}");
+
+    post(&home.router, "a", &[degraded("tank", "d1")])?;
+    let alert = home.owner.ask("alert", &[])?;
+    let refused = home.owner.press(&alert, "Silence 1 day")?;
+    has(&refused, "Nothing was silenced: Alertmanager has failed");
+    until("the failure in the timeline", DEFAULT_TIMEOUT, || {
+        let again = home.owner.ask("alert", &[]).ok()?;
+        again.has("had no success with").then_some(())
     })?;
     home.is_clean()
 }

@@ -2,6 +2,8 @@
 
 #![expect(clippy::print_stdout, reason = "a person reads the answers")]
 
+use std::time::Instant;
+
 use gjallarhorn_rig::chain::{Alertmanager, Exporter, Machine, Pace, Prometheus};
 use gjallarhorn_rig::place::free_port;
 
@@ -86,6 +88,7 @@ fn the_owner_reads_mutes_hears_of_a_second_disk_and_sees_the_house_healthy() -> 
 
     machine.swap("2.3.9/exhausted")?;
     ring("can lose 0 more")?;
+    let both_lost = Instant::now();
     let worse = told(
         home.owner
             .press(&house(&home, "🔴 1 critical")?, "can lose 0 more")?,
@@ -110,7 +113,9 @@ fn the_owner_reads_mutes_hears_of_a_second_disk_and_sees_the_house_healthy() -> 
         story.has("pressed “I'm on it”").then_some(story)
     })?);
 
-    // The disks are back, and the pool has been scrubbed.
+    // A disk that is back within a minute would get a warning about its cable.
+    let is_lasting = || (both_lost.elapsed() > Duration::from_secs(65)).then_some(());
+    until("a minute without the disks", TOLD, is_lasting)?;
     machine.swap("2.3.9/healthy")?;
     house(&home, "✅ All is well")?;
     has(

@@ -90,7 +90,7 @@ impl Person {
         Ok(self.send(4, &data, None))
     }
 
-    /// Presses the button or the entry of a menu whose label has this text, and waits for the answer.
+    /// Presses the button or menu entry whose label has this text, and waits for the answer.
     ///
     /// # Errors
     /// As [`Person::touch`] and [`Sent::shown`].

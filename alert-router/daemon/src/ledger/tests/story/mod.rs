@@ -800,7 +800,10 @@ fn words_that_name_nothing_get_the_open_alerts() {
         story.hear(0, &alert(&format!("pi-{number}"), 0, "fault", 0));
     }
     let Explanation { text, is_found } = story.explain("wiki");
-    assert!(!is_found && text.contains("A rule may leave out"), "{text}");
+    assert!(
+        !is_found && text.contains("These other alerts fire"),
+        "{text}"
+    );
     assert_eq!(text.matches(": pool tank is lost\n").count(), 5, "{text}");
     assert!(text.ends_with("  and 2 more\n"), "{text}");
 }
