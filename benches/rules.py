@@ -3,14 +3,13 @@
 
     benches/rules.py [--programs DIRECTORY]
 
-The series are those of rules/tests/gaps.txt, on four healthy hosts. The result is written to benches/results and printed.
+The hosts are those of `make run HOUSE=1`, once and ten times. The result is written to benches/results and printed.
 """
 
 import argparse
 import collections
 import itertools
 import json
-import re
 import shutil
 import statistics
 import subprocess
@@ -19,18 +18,18 @@ import textwrap
 import time
 import urllib.parse
 import urllib.request
-from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from lib import history
+from lib import history, house
 from lib.procs import field, own_ns
 from lib.results import measured, publish
 from lost_disk import PEER, TOP, launch
 
 # The rules may take this part of the CPU time of this release's.
-RELEASE, BUDGET = "076cba85", 0.5
+RELEASE, BUDGET = "f6d6dd3c", 0.8
+HOSTS = (6, 60)
 # Each group is evaluated equally often in each of these minutes.
 MINUTES, COSTLIEST = 5, 5
 ALL = '{__name__=~".+"}'
@@ -55,21 +54,26 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--programs", type=Path, default=TOP / "dist/x86_64-unknown-linux-musl")
     options = parser.parse_args()
-    with tempfile.TemporaryDirectory() as folder:
-        work = Path(folder)
-        old = {f"chart of {RELEASE}": chart_rules(released(CHART), work / "released"), NO_RULES: work / "none"}
-        new = {
-            "chart": chart_rules((TOP / CHART).read_text(), work / "chart"),
+
+    with ExitStack() as running:
+        work = Path(running.enter_context(tempfile.TemporaryDirectory()))
+        port = house.start(running, options.programs.resolve(), work)
+        old = chart_rules(released(CHART), work / "released")
+        new = chart_rules((TOP / CHART).read_text(), work / "chart")
+        sets = {
+            NO_RULES: work / "none",
+            f"chart of {RELEASE}": old,
+            "chart": new,
             "package, as `setup` writes them": package_rules(options.programs, work / "package"),
         }
 
-        # The series of a rule that is evaluated less often have fewer samples, so each release has its own past.
-        with ThreadPoolExecutor() as pool:
-            pasts = [work / "old", work / "new"]
-            samples = max(pool.map(write_history, pasts, [list(old.values()), list(new.values())]))
-        sets = {name: (rules, past) for of_release, past in zip((old, new), pasts, strict=True) for name, rules in of_release.items()}
-        costs = measure(sets)
-    publish("rules", f"{measured()}, with {samples:,} samples of history.\n\n{table(costs)}\n{profile(costs)}")
+        text = f"{measured()}.\n"
+        for hosts in HOSTS:
+            job, past = house.scrape_job(port, hosts), work / f"past-{hosts}"
+            samples = write_history(past, job, [old, new])
+            costs = measure(sets, job, past)
+            text += f"\n**{hosts} hosts**, with {samples:,} samples of history. {table(costs)}\n{profile(costs)}"
+    publish("rules", text)
 
 
 def released(path: str) -> str:
@@ -93,28 +97,12 @@ def package_rules(programs: Path, folder: Path) -> Path:
     return folder
 
 
-def exporters() -> list[dict[str, Any]]:
-    """Recording rules that stand in for the exporters: each series that has a constant value when it is healthy."""
-    lines = re.findall(r"^  (\w+)(\{[^ }]*\}|) \S+ ([0-9.e]+)\b", (TOP / "rules/tests/gaps.txt").read_text(), re.MULTILINE)
-    values = {(name, labels): value for name, labels, value in lines if "job=" not in labels and "instance=" not in labels}
-    return [
-        {
-            "record": name,
-            "expr": f"vector({value})",
-            "labels": {"job": "gjallarhorn-exporter", "instance": f"pi-{host}", **dict(re.findall(r'(\w+)="([^"]*)"', labels))},
-        }
-        for (name, labels), value in values.items()
-        for host in range(4)
-    ]
-
-
-def start_prometheus(running: ExitStack, rules: Path, past: Path | None) -> Prometheus:
+def start_prometheus(running: ExitStack, rules: Path, job: dict[str, Any], past: Path | None) -> Prometheus:
     work = Path(running.enter_context(tempfile.TemporaryDirectory()))
     if past:
         shutil.copytree(past, work / "data")
-    samples = {"name": "samples", "interval": f"{history.SCRAPE_INTERVAL}s", "rules": exporters()}
-    (work / "samples.yml").write_text(json.dumps({"groups": [samples]}))
-    config = {"global": {"evaluation_interval": f"{history.SCRAPE_INTERVAL}s"}, "rule_files": [f"{rules}/*.yaml", f"{work}/samples.yml"]}
+    intervals = dict.fromkeys(["scrape_interval", "evaluation_interval"], f"{history.SCRAPE_INTERVAL}s")
+    config = {"global": intervals, "rule_files": [f"{rules}/*.yaml"], "scrape_configs": [job]}
     (work / "prometheus.yml").write_text(json.dumps(config))
     return Prometheus(*launch(running, PEER, "prometheus", f"--config.file={work}/prometheus.yml", f"--storage.tsdb.path={work}/data"))
 
@@ -124,34 +112,39 @@ def ask(port: int, path: str) -> Any:
         return json.load(response)["data"]
 
 
+def query(port: int, text: str) -> list[dict[str, Any]]:
+    return list(ask(port, "query?" + urllib.parse.urlencode({"query": text}))["result"])
+
+
 def groups_of(port: int) -> list[dict[str, Any]]:
-    return [group for group in ask(port, "rules")["groups"] if group["name"] != "samples"]
+    return list(ask(port, "rules")["groups"])
 
 
-def write_history(folder: Path, sets: list[Path]) -> int:
+def write_history(folder: Path, job: dict[str, Any], sets: list[Path]) -> int:
     """Recorded series have a past too, so the rules first run without one to show which series they make, and how often."""
     series, queries = {}, []
     with ExitStack() as running:
-        ports = [start_prometheus(running, rules, None).port for rules in sets]
+        ports = [start_prometheus(running, rules, job, None).port for rules in sets]
         # The slowest group is evaluated twice after the first samples.
         time.sleep(120 + history.SCRAPE_INTERVAL + 5)
         for port in ports:
             queries += [rule["query"] for group in groups_of(port) for rule in group["rules"]]
-            present = [found["metric"] for found in ask(port, "query?" + urllib.parse.urlencode({"query": ALL}))["result"]]
-            for found in ask(port, "query?" + urllib.parse.urlencode({"query": f"{ALL}[5m]"}))["result"]:
+            present = {json.dumps(found["metric"], sort_keys=True) for found in query(port, ALL)}
+            for found in query(port, f"{ALL}[5m]"):
+                key = json.dumps(found["metric"], sort_keys=True)
                 times = [second for second, _ in found["values"]]
                 # A rule whose series is gone already records only changes, and one sample an hour.
                 step = 3600
-                if found["metric"] in present:
+                if key in present:
                     step = round(times[-1] - times[-2]) if len(times) > 1 else 60
-                series[json.dumps(found["metric"], sort_keys=True)] = history.Series(found["metric"], found["values"][-1][1], step)
+                series[key] = history.Series(found["metric"], found["values"][-1][1], step)
     return history.write(PEER, folder, list(series.values()), queries)
 
 
-def measure(sets: dict[str, tuple[Path, Path]]) -> dict[str, Cost]:
-    """Runs one Prometheus for each set of rules and its past, all at once. The median of the minutes counts."""
+def measure(sets: dict[str, Path], job: dict[str, Any], past: Path) -> dict[str, Cost]:
+    """Runs one Prometheus for each set of rules, all at once. The median of the minutes counts."""
     with ExitStack() as running:
-        servers = {name: start_prometheus(running, rules, past) for name, (rules, past) in sets.items()}
+        servers = {name: start_prometheus(running, rules, job, past) for name, rules in sets.items()}
         time.sleep(120)
 
         readings: dict[str, list[int]] = {name: [] for name in sets}

@@ -3566,15 +3566,15 @@ alerts:
           # The fault.
           max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role="zfs"}) > <<seconds>>
           # What keeps it firing.
-          or on (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role="zfs"} > 0)
+          or on (job, instance, role, source) (gjallarhorn:term:urgent:source_waits{role="zfs"} > 0)
           and on (job, instance, role, source) (gjallarhorn:held{alertname="SourceBlocked",severity="critical"} >= <<for_seconds>> or gjallarhorn:held{alertname="SourceBlocked",severity="critical"} and on (alert_id) (gjallarhorn:alert:open{alertname="SourceBlocked",severity="critical"} and <<fired>>)),
           "alert_id", "/", "job", "instance", "role", "source"
         )
         # The data that shows health.
         or gjallarhorn:current{alertname="SourceBlocked",severity="critical"}
         and on (job, instance, role, source) (
-          gjallarhorn_source_blocked_seconds
-          and on (job, instance, role, source, item) gjallarhorn_source_up
+          gjallarhorn:term:urgent:source_waits
+          and on (job, instance, role, source, item) gjallarhorn:term:urgent:source_results
         )
       annotations:
         condition: max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role="zfs"}) > <<seconds>>
@@ -3585,15 +3585,15 @@ alerts:
           # The fault.
           max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role!="zfs"}) > <<seconds>>
           # What keeps it firing.
-          or on (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role!="zfs"} > 0)
+          or on (job, instance, role, source) (gjallarhorn:term:urgent:source_waits{role!="zfs"} > 0)
           and on (job, instance, role, source) (gjallarhorn:held{alertname="SourceBlocked",severity="warning"} >= <<for_seconds>> or gjallarhorn:held{alertname="SourceBlocked",severity="warning"} and on (alert_id) (gjallarhorn:alert:open{alertname="SourceBlocked",severity="warning"} and <<fired>>)),
           "alert_id", "/", "job", "instance", "role", "source"
         )
         # The data that shows health.
         or gjallarhorn:current{alertname="SourceBlocked",severity="warning"}
         and on (job, instance, role, source) (
-          gjallarhorn_source_blocked_seconds
-          and on (job, instance, role, source, item) gjallarhorn_source_up
+          gjallarhorn:term:urgent:source_waits
+          and on (job, instance, role, source, item) gjallarhorn:term:urgent:source_results
         )
       annotations:
         condition: max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role!="zfs"}) > <<seconds>>
@@ -3666,12 +3666,12 @@ alerts:
         or gjallarhorn:current{alertname="SourceStale"}
         and on (job, instance, role, source) (
           (
-            gjallarhorn_source_up == 1
+            gjallarhorn:term:urgent:source_results == 1
             or time() - gjallarhorn_source_last_success_timestamp_seconds <= <<seconds>>
           )
           and on (job, instance, role) gjallarhorn_role_expected == 1
           # After a restart of the exporter, every item has to be tried first.
-          unless on (job, instance, role, source) (gjallarhorn_source_blocked_seconds unless gjallarhorn_source_up)
+          unless on (job, instance, role, source) (gjallarhorn:term:urgent:source_waits unless gjallarhorn:term:urgent:source_results)
         )
       annotations:
         condition: time() - gjallarhorn_source_last_success_timestamp_seconds > <<seconds>> or gjallarhorn_source_up == 0
@@ -4215,12 +4215,7 @@ alerts:
         label_join(
           # The fault.
           (
-            (
-              sum by (job, instance, pool, vdev) (max by (job, instance, pool, vdev, type) (
-                zfs_vdev_errors_total{type=~"read|write|checksum"} or zfs_disk_earlier_errors
-              ))
-              * on (job, instance, pool, vdev) group_left (disk) topk by (job, instance, pool, vdev) (1, zfs_vdev_info{type=~"disk|file"})
-            )
+            gjallarhorn:term:urgent:disk_errors
             * on (job, instance, pool, vdev) group_left (state) (
               topk by (job, instance, pool, vdev) (1, zfs_vdev_state{state="degraded"} == 1)
               or on (job, instance, pool, vdev) max by (job, instance, pool, vdev) (zfs_vdev_state{state="online"} == 1)
@@ -4228,12 +4223,7 @@ alerts:
             > 0
             unless on (job, instance, pool, vdev) zfs_disk_earlier_errors{was="faulted"}
             # What keeps it firing.
-            or on (job, instance, pool, vdev) (
-              sum by (job, instance, pool, vdev) (max by (job, instance, pool, vdev, type) (
-                zfs_vdev_errors_total{type=~"read|write|checksum"} or zfs_disk_earlier_errors
-              ))
-              * on (job, instance, pool, vdev) group_left (disk) topk by (job, instance, pool, vdev) (1, zfs_vdev_info{type=~"disk|file"}) > 0
-            )
+            or on (job, instance, pool, vdev) (gjallarhorn:term:urgent:disk_errors)
             and on (job, instance, pool, vdev) (gjallarhorn:held{alertname="ZfsDeviceErrors"} >= <<for_seconds>> or gjallarhorn:held{alertname="ZfsDeviceErrors"} and on (alert_id) (gjallarhorn:alert:open{alertname="ZfsDeviceErrors"} and <<fired>>))
           )
           * on (job, instance, pool, vdev) group_left (alert_subject) topk by (job, instance, pool, vdev) (1, label_replace(zfs_vdev_info, "alert_subject", "$1", "guid", "(.*)")) ^ 0,
@@ -4241,8 +4231,8 @@ alerts:
         )
         # The data that shows health.
         or gjallarhorn:current{alertname="ZfsDeviceErrors"}
-        and on (job, instance, pool) zfs_vdev_errors_total
-        and on (job, instance, pool) zfs_vdev_info
+        and on (job, instance, pool) gjallarhorn:term:urgent:open_errors
+        and on (job, instance, pool) gjallarhorn:term:urgent:open_vdevs
   ZfsDiskDropped:
     set: essential
     file: zfs
@@ -4353,7 +4343,7 @@ alerts:
         or gjallarhorn:current{alertname="ZfsDiskSlow"}
         and on (job, instance, pool) zfs_vdev_slow_ios_total
         and on (job, instance, pool) zfs_vdev_slow_ios_total offset 15m
-        and on (job, instance, pool) zfs_vdev_info
+        and on (job, instance, pool) gjallarhorn:term:urgent:open_vdevs
   ZfsErrorsOnMostDisks:
     set: essential
     file: zfs

@@ -47,6 +47,12 @@ groups:
       alert_group: gjallarhorn-watching
       alert_urgent: ''
 
+  - record: gjallarhorn:term:urgent:source_waits
+    expr: gjallarhorn_source_blocked_seconds and on (job, instance, role, source) (gjallarhorn:current{source!=""} or gjallarhorn:held{source!=""})
+
+  - record: gjallarhorn:term:urgent:source_results
+    expr: gjallarhorn_source_up and on (job, instance, role, source) (gjallarhorn:current{source!=""} or gjallarhorn:held{source!=""})
+
   # SourceBlocked, from rules/source/essential/watching.yaml
   - record: gjallarhorn:check
     expr: |-
@@ -54,15 +60,15 @@ groups:
         # The fault.
         max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role="zfs"}) > 60
         # What keeps it firing.
-        or on (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role="zfs"} > 0)
+        or on (job, instance, role, source) (gjallarhorn:term:urgent:source_waits{role="zfs"} > 0)
         and on (job, instance, role, source) gjallarhorn:held{alertname="SourceBlocked",severity="critical"} >= 60,
         "alert_id", "/", "job", "instance", "role", "source"
       )
       # The data that shows health.
       or gjallarhorn:current{alertname="SourceBlocked",severity="critical"}
       and on (job, instance, role, source) (
-        gjallarhorn_source_blocked_seconds
-        and on (job, instance, role, source, item) gjallarhorn_source_up
+        gjallarhorn:term:urgent:source_waits
+        and on (job, instance, role, source, item) gjallarhorn:term:urgent:source_results
       )
     labels:
       alert_group: gjallarhorn-watching
@@ -76,15 +82,15 @@ groups:
         # The fault.
         max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role!="zfs"}) > 60
         # What keeps it firing.
-        or on (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role!="zfs"} > 0)
+        or on (job, instance, role, source) (gjallarhorn:term:urgent:source_waits{role!="zfs"} > 0)
         and on (job, instance, role, source) gjallarhorn:held{alertname="SourceBlocked",severity="warning"} >= 60,
         "alert_id", "/", "job", "instance", "role", "source"
       )
       # The data that shows health.
       or gjallarhorn:current{alertname="SourceBlocked",severity="warning"}
       and on (job, instance, role, source) (
-        gjallarhorn_source_blocked_seconds
-        and on (job, instance, role, source, item) gjallarhorn_source_up
+        gjallarhorn:term:urgent:source_waits
+        and on (job, instance, role, source, item) gjallarhorn:term:urgent:source_results
       )
     labels:
       alert_group: gjallarhorn-watching
@@ -122,12 +128,12 @@ groups:
       or gjallarhorn:current{alertname="SourceStale"}
       and on (job, instance, role, source) (
         (
-          gjallarhorn_source_up == 1
+          gjallarhorn:term:urgent:source_results == 1
           or time() - gjallarhorn_source_last_success_timestamp_seconds <= 300
         )
         and on (job, instance, role) gjallarhorn_role_expected == 1
         # After a restart of the exporter, every item has to be tried first.
-        unless on (job, instance, role, source) (gjallarhorn_source_blocked_seconds unless gjallarhorn_source_up)
+        unless on (job, instance, role, source) (gjallarhorn:term:urgent:source_waits unless gjallarhorn:term:urgent:source_results)
       )
     labels:
       alert_group: gjallarhorn-watching
@@ -185,7 +191,7 @@ groups:
       gjallarhorn:current{alertname=~"SourceBlocked|SourceStale"}
         and on (job, instance) gjallarhorn_build_info
         unless on (job, instance, role, source) (
-          gjallarhorn_source_blocked_seconds
+          gjallarhorn:term:urgent:source_waits
           unless on (job, instance, role, source, item) gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"} == 1
         )
       or gjallarhorn:current{alertname=~"RulesFailing"}
@@ -196,18 +202,25 @@ groups:
       alert_state: removed
       alert_urgent: ''
 
+  - record: gjallarhorn:own
+    expr: group by (alert_group, alertname) (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1ms]) or gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"})
+    labels:
+      alert_group: gjallarhorn-watching
+      alert_part: gjallarhorn-watching-urgent
+      alert_urgent: ''
+
   - record: gjallarhorn:fault
     expr: |-
       label_replace(label_join(
-        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])
+        (last_over_time(gjallarhorn:check{alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching-urgent"})
         * on (job, instance) group_left (alert_key) topk by (job, instance) (1, last_over_time(gjallarhorn:term:machines[1ms]) or last_over_time(gjallarhorn:term:house_machines[1ms])),
         "alert_key", "\t", "alert_key", "device", "chip", "name", "alert_subject"
       ), "alert_key", "\t$1\t$2$3", "alert_key", "(?s)(.*?)\t(?:.*?\t.*?\t.*?\t(.+)|(.*?)\t*)")
       or ignoring (alert_key) label_replace(label_replace(label_replace(label_join(
-      last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state=""}[1ms]) * on (job, instance) group_left (alert_key) topk by (job, instance) (
+      (last_over_time(gjallarhorn:check{alert_state=""}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching-urgent"}) * on (job, instance) group_left (alert_key) topk by (job, instance) (
         1, label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"} ^ 0, "alert_key", "$1", "pod", "(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?")
       )
-      or ignoring (alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state=""}[1ms]),
+      or ignoring (alert_key) (last_over_time(gjallarhorn:check{alert_state=""}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching-urgent"}),
       "alert_key", "\t", "alert_key", "alert_id", "job", "instance", "alert_subject"),
       # The workload and the id. A subject takes the place of the id, together with its target if the alert is about one.
       "alert_key", "$1\t$2$3\t$4", "alert_key", "(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),
@@ -222,27 +235,27 @@ groups:
     expr: |-
       label_replace(label_replace(
       # The same id, unless it is known that another thing has it now.
-      last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1ms]) and on (alertname, severity, alert_id) gjallarhorn:current unless (
+      (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching-urgent"}) and on (alertname, severity, alert_id) gjallarhorn:current unless (
         gjallarhorn:fault{alert_subject!=""} and on (alertname, severity, alert_id) gjallarhorn:current{alert_subject!=""}
         unless on (alertname, severity, alert_id, alert_subject) gjallarhorn:current
       )
-      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1ms]) * on (alertname, severity, alert_key) group_left (alert_id) topk by (alertname, severity, alert_key) (1, gjallarhorn:current ^ 0)
+      or ignoring (alert_id) (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching-urgent"}) * on (alertname, severity, alert_key) group_left (alert_id) topk by (alertname, severity, alert_key) (1, gjallarhorn:current ^ 0)
       # A new alert. It has the labels of a node_exporter that sees the fault too, unless that is named by its address. If its id is in
       # use, it gets another.
-      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1ms]) and on (job, instance) node_uname_info{instance!~"(?:[0-9.]+|\\[.*\\]):\\d+"} unless on (alertname, severity, alert_id) gjallarhorn:current)
-      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1ms]) unless on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching-urgent"}) and on (job, instance) node_uname_info{instance!~"(?:[0-9.]+|\\[.*\\]):\\d+"} unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching-urgent"}) unless on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
       or on (alertname, severity, alert_key) (
-        topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
-        or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
+        topk by (alertname, severity, alert_key) (1, (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching-urgent"}) unless on (alertname, severity, alert_id) gjallarhorn:current)
+        or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching-urgent"})), "alert_id", "/", "alert_id", "alert_subject")
       ) unless on (alertname, severity, alert_key) (gjallarhorn:fault{alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+",alert_key!~"\t[0-9.]+[:\t].*|\t\\[.*"} and on (job, instance) node_uname_info
       unless gjallarhorn:fault offset 90s)
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state=~"open|clearing|unproven"}[1ms])
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_state=~"open|clearing|unproven"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching-urgent"}
         # Data shows health only if the rule before this one has worked.
-        unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1ms]))
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state="removed"}[1ms])
+        unless on () ((last_over_time(gjallarhorn:check{alert_state=""}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching-urgent"}) unless on () (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching-urgent"}))
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_state="removed"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching-urgent"}
       # Prometheus scrapes other targets, and this one no longer. The chart's pod for backups is no target while it waits for a node.
       or on (alertname, severity, alert_id) label_replace(
-        gjallarhorn:current{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog",job!~"|gjallarhorn-exporter-backup",instance!=""} and on () up unless on (job, instance) up,
+        gjallarhorn:current{job!="",job!="gjallarhorn-exporter-backup",instance!=""} and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching-urgent"} and on () up unless on (job, instance) up,
         "alert_state", "removed", "", ""
       ),
       "alert_state", "fault", "alert_state", ""), "alert_state", "healthy", "alert_state", "open")
@@ -252,24 +265,24 @@ groups:
 
   - record: gjallarhorn:labels
     expr: |-
-      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state="fault"}[1ms]) ^ 0 * time() and on (job, instance) up
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state="fault"}[1ms]) ^ 0 * time() - 86400
+      (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching-urgent"}) ^ 0 * time() and on (job, instance) up
+      or on (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching-urgent"}) ^ 0 * time() - 86400
     labels:
       alert_group: gjallarhorn-watching
       alert_urgent: ''
 
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching-urgent"}[3h]) + 1 or vector(150))) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"})
-      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"})
+      (time() - (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching-urgent"}) <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching-urgent"}[3h]) + 1 or vector(150))) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching-urgent"}))
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) ((gjallarhorn:current and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching-urgent"}))
       # A new fault. If a plain rule of an earlier release had it, or its old group, that time counts.
       or on (alertname, severity, alert_id) (
-        0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state="fault"}[1ms])))
+        0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching-urgent"})))
         + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
-        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state="fault"}[1ms])))
+        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching-urgent"})))
       ) unless ignoring (alert_id) gjallarhorn:alert:open
       # Two alerts cannot have the same labels, so this one shows its subject.
-      or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state="fault"}[1ms])))
+      or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key) (topk by (alertname, severity, alert_id) (1, (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching-urgent"})))
     labels:
       alert_group: gjallarhorn-watching
       alert_urgent: ''
@@ -277,7 +290,7 @@ groups:
   - record: gjallarhorn:alert:value
     expr: |-
       (
-        0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))
+        0 * (gjallarhorn:alert:lasted and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching-urgent"}) + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))
         or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1d]) and gjallarhorn:alert:lasted
       )
       unless on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
@@ -287,35 +300,35 @@ groups:
 
   - record: gjallarhorn:alert:state
     expr: |-
-      label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]), "alert_state", "healthy", "", "")
+      label_replace(0 * (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching-urgent"}) + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]), "alert_state", "healthy", "", "")
       or on (alertname, severity, alert_id) label_replace(
-        gjallarhorn:alert:value{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),
+        (gjallarhorn:alert:value and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching-urgent"}) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),
         "alert_state", "fault", "", ""
       )
       or on (alertname, severity, alert_id) label_replace(
-        0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} + time()
+        0 * (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching-urgent"}) + time()
         and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])
         and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,
         "alert_state", "removed", "", ""
       )
       or on (alertname, severity, alert_id) label_replace(
-        0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} + time()
+        0 * (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching-urgent"}) + time()
         and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="unproven"}[1ms])
         and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_state="unproven"} offset 5m,
         "alert_state", "unproven", "", ""
       )
-      or on (alertname, severity, alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} < time() - 604800) + time(), "alert_state", "expired", "", "")
-      or on (alertname, severity, alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}, "alert_state", "no_data", "", "")
+      or on (alertname, severity, alert_id) label_replace(0 * ((gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching-urgent"}) < time() - 604800) + time(), "alert_state", "expired", "", "")
+      or on (alertname, severity, alert_id) label_replace((gjallarhorn:alert:value and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching-urgent"}), "alert_state", "no_data", "", "")
     labels:
       alert_group: gjallarhorn-watching
       alert_urgent: ''
 
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
-      or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} - 1
+      0 * (gjallarhorn:alert:lasted and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching-urgent"}) + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
+      or on (alertname, severity, alert_id) 0 * (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching-urgent"}) - 1
         and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|off|unproven|expired"}[1ms])
-      or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}
+      or on (alertname, severity, alert_id) (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching-urgent"})
     labels:
       alert_group: gjallarhorn-watching
       alert_urgent: ''
@@ -328,9 +341,9 @@ groups:
   - record: gjallarhorn:evidence
     expr: |-
       label_replace(label_replace(label_replace(label_join(label_replace(label_replace(
-      floor(time() * group by (alertname, severity, alert_id, alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1ms])))
+      floor(time() * group by (alertname, severity, alert_id, alert_state) (last_over_time(gjallarhorn:alert:state[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching-urgent"}))
       * on (alertname, severity, alert_id) group_left (seen) topk by (alertname, severity, alert_id) (
-        1, label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0, "seen", "%.0[1]f", "", "") or on (alertname, severity, alert_id) count_values by (alertname, severity, alert_id) ("seen", floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"})) ^ 0
+        1, label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0, "seen", "%.0[1]f", "", "") or on (alertname, severity, alert_id) count_values by (alertname, severity, alert_id) ("seen", floor((gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching-urgent"}))) ^ 0
       )
       * on () group_left (interval) topk(
         1, label_replace(count_values("interval", ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching-urgent"}[3h]))), "interval", "\ninterval $1", "interval", "(.*)") ^ 0 or on () vector(1)
@@ -488,6 +501,9 @@ groups:
 
   - record: gjallarhorn:term:usual_name
     expr: topk by (job, instance) (1, count_over_time(host_name_info[1d]))
+
+  - record: gjallarhorn:term:source_waits
+    expr: gjallarhorn_source_blocked_seconds and on (job, instance, role, source) (gjallarhorn:current{source!=""} or gjallarhorn:held{source!=""})
 
   # ExporterDown, from rules/source/essential/watching.yaml
   - record: gjallarhorn:check
@@ -706,7 +722,7 @@ groups:
       or gjallarhorn:current{alertname=~"SourceLost"}
         and on (job, instance) gjallarhorn_build_info
         unless on (job, instance, role, source) (
-          gjallarhorn_source_blocked_seconds
+          gjallarhorn:term:source_waits
           unless on (job, instance, role, source, item) gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"} == 1
         )
       or gjallarhorn:current{alertname=~"RoleMissing"}
@@ -718,18 +734,24 @@ groups:
       alert_group: gjallarhorn-watching
       alert_state: removed
 
+  - record: gjallarhorn:own
+    expr: group by (alert_group, alertname) (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1ms]) or gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"})
+    labels:
+      alert_group: gjallarhorn-watching
+      alert_part: gjallarhorn-watching
+
   - record: gjallarhorn:fault
     expr: |-
       label_replace(label_join(
-        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])
+        (last_over_time(gjallarhorn:check{alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching"})
         * on (job, instance) group_left (alert_key) topk by (job, instance) (1, last_over_time(gjallarhorn:term:machines[1ms]) or last_over_time(gjallarhorn:term:house_machines[1ms])),
         "alert_key", "\t", "alert_key", "device", "chip", "name", "alert_subject"
       ), "alert_key", "\t$1\t$2$3", "alert_key", "(?s)(.*?)\t(?:.*?\t.*?\t.*?\t(.+)|(.*?)\t*)")
       or ignoring (alert_key) label_replace(label_replace(label_replace(label_join(
-      last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state=""}[1ms]) * on (job, instance) group_left (alert_key) topk by (job, instance) (
+      (last_over_time(gjallarhorn:check{alert_state=""}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching"}) * on (job, instance) group_left (alert_key) topk by (job, instance) (
         1, label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"} ^ 0, "alert_key", "$1", "pod", "(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?")
       )
-      or ignoring (alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state=""}[1ms]),
+      or ignoring (alert_key) (last_over_time(gjallarhorn:check{alert_state=""}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching"}),
       "alert_key", "\t", "alert_key", "alert_id", "job", "instance", "alert_subject"),
       # The workload and the id. A subject takes the place of the id, together with its target if the alert is about one.
       "alert_key", "$1\t$2$3\t$4", "alert_key", "(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),
@@ -743,27 +765,27 @@ groups:
     expr: |-
       label_replace(label_replace(
       # The same id, unless it is known that another thing has it now.
-      last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1ms]) and on (alertname, severity, alert_id) gjallarhorn:current unless (
+      (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching"}) and on (alertname, severity, alert_id) gjallarhorn:current unless (
         gjallarhorn:fault{alert_subject!=""} and on (alertname, severity, alert_id) gjallarhorn:current{alert_subject!=""}
         unless on (alertname, severity, alert_id, alert_subject) gjallarhorn:current
       )
-      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1ms]) * on (alertname, severity, alert_key) group_left (alert_id) topk by (alertname, severity, alert_key) (1, gjallarhorn:current ^ 0)
+      or ignoring (alert_id) (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching"}) * on (alertname, severity, alert_key) group_left (alert_id) topk by (alertname, severity, alert_key) (1, gjallarhorn:current ^ 0)
       # A new alert. It has the labels of a node_exporter that sees the fault too, unless that is named by its address. If its id is in
       # use, it gets another.
-      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1ms]) and on (job, instance) node_uname_info{instance!~"(?:[0-9.]+|\\[.*\\]):\\d+"} unless on (alertname, severity, alert_id) gjallarhorn:current)
-      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1ms]) unless on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching"}) and on (job, instance) node_uname_info{instance!~"(?:[0-9.]+|\\[.*\\]):\\d+"} unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching"}) unless on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
       or on (alertname, severity, alert_key) (
-        topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
-        or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
+        topk by (alertname, severity, alert_key) (1, (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching"}) unless on (alertname, severity, alert_id) gjallarhorn:current)
+        or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching"})), "alert_id", "/", "alert_id", "alert_subject")
       ) unless on (alertname, severity, alert_key) (gjallarhorn:fault{alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+",alert_key!~"\t[0-9.]+[:\t].*|\t\\[.*"} and on (job, instance) node_uname_info
       unless gjallarhorn:fault offset 90s)
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state=~"open|clearing|unproven"}[1ms])
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_state=~"open|clearing|unproven"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching"}
         # Data shows health only if the rule before this one has worked.
-        unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1ms]))
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state="removed"}[1ms])
+        unless on () ((last_over_time(gjallarhorn:check{alert_state=""}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching"}) unless on () (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching"}))
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_state="removed"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching"}
       # Prometheus scrapes other targets, and this one no longer. The chart's pod for backups is no target while it waits for a node.
       or on (alertname, severity, alert_id) label_replace(
-        gjallarhorn:current{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog",job!~"|gjallarhorn-exporter-backup",instance!=""} and on () up unless on (job, instance) up,
+        gjallarhorn:current{job!="",job!="gjallarhorn-exporter-backup",instance!=""} and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching"} and on () up unless on (job, instance) up,
         "alert_state", "removed", "", ""
       ),
       "alert_state", "fault", "alert_state", ""), "alert_state", "healthy", "alert_state", "open")
@@ -772,30 +794,30 @@ groups:
 
   - record: gjallarhorn:labels
     expr: |-
-      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state="fault"}[1ms]) ^ 0 * time() and on (job, instance) up
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state="fault"}[1ms]) ^ 0 * time() - 86400
+      (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching"}) ^ 0 * time() and on (job, instance) up
+      or on (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching"}) ^ 0 * time() - 86400
     labels:
       alert_group: gjallarhorn-watching
 
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h]) + 1 or vector(150))) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"})
-      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"})
+      (time() - (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching"}) <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h]) + 1 or vector(150))) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching"}))
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) ((gjallarhorn:current and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching"}))
       # A new fault. If a plain rule of an earlier release had it, or its old group, that time counts.
       or on (alertname, severity, alert_id) (
-        0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state="fault"}[1ms])))
+        0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching"})))
         + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
-        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state="fault"}[1ms])))
+        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching"})))
       ) unless ignoring (alert_id) gjallarhorn:alert:open
       # Two alerts cannot have the same labels, so this one shows its subject.
-      or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog",alert_state="fault"}[1ms])))
+      or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key) (topk by (alertname, severity, alert_id) (1, (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching"})))
     labels:
       alert_group: gjallarhorn-watching
 
   - record: gjallarhorn:alert:value
     expr: |-
       (
-        0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))
+        0 * (gjallarhorn:alert:lasted and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching"}) + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))
         or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1d]) and gjallarhorn:alert:lasted
       )
       unless on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
@@ -804,34 +826,34 @@ groups:
 
   - record: gjallarhorn:alert:state
     expr: |-
-      label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]), "alert_state", "healthy", "", "")
+      label_replace(0 * (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching"}) + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]), "alert_state", "healthy", "", "")
       or on (alertname, severity, alert_id) label_replace(
-        gjallarhorn:alert:value{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),
+        (gjallarhorn:alert:value and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching"}) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),
         "alert_state", "fault", "", ""
       )
       or on (alertname, severity, alert_id) label_replace(
-        0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} + time()
+        0 * (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching"}) + time()
         and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])
         and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,
         "alert_state", "removed", "", ""
       )
       or on (alertname, severity, alert_id) label_replace(
-        0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} + time()
+        0 * (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching"}) + time()
         and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="unproven"}[1ms])
         and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_state="unproven"} offset 5m,
         "alert_state", "unproven", "", ""
       )
-      or on (alertname, severity, alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} < time() - 604800) + time(), "alert_state", "expired", "", "")
-      or on (alertname, severity, alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}, "alert_state", "no_data", "", "")
+      or on (alertname, severity, alert_id) label_replace(0 * ((gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching"}) < time() - 604800) + time(), "alert_state", "expired", "", "")
+      or on (alertname, severity, alert_id) label_replace((gjallarhorn:alert:value and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching"}), "alert_state", "no_data", "", "")
     labels:
       alert_group: gjallarhorn-watching
 
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
-      or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} - 1
+      0 * (gjallarhorn:alert:lasted and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching"}) + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
+      or on (alertname, severity, alert_id) 0 * (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching"}) - 1
         and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|off|unproven|expired"}[1ms])
-      or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}
+      or on (alertname, severity, alert_id) (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching"})
     labels:
       alert_group: gjallarhorn-watching
 
@@ -843,9 +865,9 @@ groups:
   - record: gjallarhorn:evidence
     expr: |-
       label_replace(label_replace(label_replace(label_join(label_replace(label_replace(
-      floor(time() * group by (alertname, severity, alert_id, alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1ms])))
+      floor(time() * group by (alertname, severity, alert_id, alert_state) (last_over_time(gjallarhorn:alert:state[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching"}))
       * on (alertname, severity, alert_id) group_left (seen) topk by (alertname, severity, alert_id) (
-        1, label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0, "seen", "%.0[1]f", "", "") or on (alertname, severity, alert_id) count_values by (alertname, severity, alert_id) ("seen", floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"})) ^ 0
+        1, label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0, "seen", "%.0[1]f", "", "") or on (alertname, severity, alert_id) count_values by (alertname, severity, alert_id) ("seen", floor((gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching"}))) ^ 0
       )
       * on () group_left (interval) topk(
         1, label_replace(count_values("interval", ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h]))), "interval", "\ninterval $1", "interval", "(.*)") ^ 0 or on () vector(1)
@@ -1231,18 +1253,24 @@ groups:
       alert_group: gjallarhorn-router
       alert_state: removed
 
+  - record: gjallarhorn:own
+    expr: group by (alert_group, alertname) (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-router"}[1ms]) or gjallarhorn:alert:open{alert_group=~"gjallarhorn-router"})
+    labels:
+      alert_group: gjallarhorn-router
+      alert_part: gjallarhorn-router
+
   - record: gjallarhorn:fault
     expr: |-
       label_replace(label_join(
-        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-router",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])
+        (last_over_time(gjallarhorn:check{alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-router"})
         * on (job, instance) group_left (alert_key) topk by (job, instance) (1, last_over_time(gjallarhorn:term:machines[1ms]) or last_over_time(gjallarhorn:term:house_machines[1ms])),
         "alert_key", "\t", "alert_key", "device", "chip", "name", "alert_subject"
       ), "alert_key", "\t$1\t$2$3", "alert_key", "(?s)(.*?)\t(?:.*?\t.*?\t.*?\t(.+)|(.*?)\t*)")
       or ignoring (alert_key) label_replace(label_replace(label_replace(label_join(
-      last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-router",alert_state=""}[1ms]) * on (job, instance) group_left (alert_key) topk by (job, instance) (
+      (last_over_time(gjallarhorn:check{alert_state=""}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-router"}) * on (job, instance) group_left (alert_key) topk by (job, instance) (
         1, label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"} ^ 0, "alert_key", "$1", "pod", "(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?")
       )
-      or ignoring (alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-router",alert_state=""}[1ms]),
+      or ignoring (alert_key) (last_over_time(gjallarhorn:check{alert_state=""}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-router"}),
       "alert_key", "\t", "alert_key", "alert_id", "job", "instance", "alert_subject"),
       # The workload and the id. A subject takes the place of the id, together with its target if the alert is about one.
       "alert_key", "$1\t$2$3\t$4", "alert_key", "(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),
@@ -1256,27 +1284,27 @@ groups:
     expr: |-
       label_replace(label_replace(
       # The same id, unless it is known that another thing has it now.
-      last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-router"}[1ms]) and on (alertname, severity, alert_id) gjallarhorn:current unless (
+      (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-router"}) and on (alertname, severity, alert_id) gjallarhorn:current unless (
         gjallarhorn:fault{alert_subject!=""} and on (alertname, severity, alert_id) gjallarhorn:current{alert_subject!=""}
         unless on (alertname, severity, alert_id, alert_subject) gjallarhorn:current
       )
-      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-router"}[1ms]) * on (alertname, severity, alert_key) group_left (alert_id) topk by (alertname, severity, alert_key) (1, gjallarhorn:current ^ 0)
+      or ignoring (alert_id) (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-router"}) * on (alertname, severity, alert_key) group_left (alert_id) topk by (alertname, severity, alert_key) (1, gjallarhorn:current ^ 0)
       # A new alert. It has the labels of a node_exporter that sees the fault too, unless that is named by its address. If its id is in
       # use, it gets another.
-      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-router"}[1ms]) and on (job, instance) node_uname_info{instance!~"(?:[0-9.]+|\\[.*\\]):\\d+"} unless on (alertname, severity, alert_id) gjallarhorn:current)
-      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-router"}[1ms]) unless on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-router"}) and on (job, instance) node_uname_info{instance!~"(?:[0-9.]+|\\[.*\\]):\\d+"} unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-router"}) unless on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
       or on (alertname, severity, alert_key) (
-        topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-router"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
-        or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-router"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
+        topk by (alertname, severity, alert_key) (1, (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-router"}) unless on (alertname, severity, alert_id) gjallarhorn:current)
+        or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-router"})), "alert_id", "/", "alert_id", "alert_subject")
       ) unless on (alertname, severity, alert_key) (gjallarhorn:fault{alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+",alert_key!~"\t[0-9.]+[:\t].*|\t\\[.*"} and on (job, instance) node_uname_info
       unless gjallarhorn:fault offset 90s)
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-router",alert_state=~"open|clearing|unproven"}[1ms])
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_state=~"open|clearing|unproven"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-router"}
         # Data shows health only if the rule before this one has worked.
-        unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-router",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-router"}[1ms]))
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-router",alert_state="removed"}[1ms])
+        unless on () ((last_over_time(gjallarhorn:check{alert_state=""}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-router"}) unless on () (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-router"}))
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_state="removed"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-router"}
       # Prometheus scrapes other targets, and this one no longer. The chart's pod for backups is no target while it waits for a node.
       or on (alertname, severity, alert_id) label_replace(
-        gjallarhorn:current{alert_group=~"gjallarhorn-router",job!~"|gjallarhorn-exporter-backup",instance!=""} and on () up unless on (job, instance) up,
+        gjallarhorn:current{job!="",job!="gjallarhorn-exporter-backup",instance!=""} and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-router"} and on () up unless on (job, instance) up,
         "alert_state", "removed", "", ""
       ),
       "alert_state", "fault", "alert_state", ""), "alert_state", "healthy", "alert_state", "open")
@@ -1285,30 +1313,30 @@ groups:
 
   - record: gjallarhorn:labels
     expr: |-
-      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-router",alert_state="fault"}[1ms]) ^ 0 * time() and on (job, instance) up
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-router",alert_state="fault"}[1ms]) ^ 0 * time() - 86400
+      (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-router"}) ^ 0 * time() and on (job, instance) up
+      or on (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-router"}) ^ 0 * time() - 86400
     labels:
       alert_group: gjallarhorn-router
 
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-router"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-router"}[3h]) + 1 or vector(150))) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-router"})
-      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-router"})
+      (time() - (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-router"}) <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-router"}[3h]) + 1 or vector(150))) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-router"}))
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) ((gjallarhorn:current and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-router"}))
       # A new fault. If a plain rule of an earlier release had it, or its old group, that time counts.
       or on (alertname, severity, alert_id) (
-        0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-router",alert_state="fault"}[1ms])))
+        0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-router"})))
         + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
-        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-router",alert_state="fault"}[1ms])))
+        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-router"})))
       ) unless ignoring (alert_id) gjallarhorn:alert:open
       # Two alerts cannot have the same labels, so this one shows its subject.
-      or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-router",alert_state="fault"}[1ms])))
+      or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key) (topk by (alertname, severity, alert_id) (1, (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-router"})))
     labels:
       alert_group: gjallarhorn-router
 
   - record: gjallarhorn:alert:value
     expr: |-
       (
-        0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-router"} + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))
+        0 * (gjallarhorn:alert:lasted and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-router"}) + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))
         or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-router"}[1d]) and gjallarhorn:alert:lasted
       )
       unless on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
@@ -1317,34 +1345,34 @@ groups:
 
   - record: gjallarhorn:alert:state
     expr: |-
-      label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-router"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]), "alert_state", "healthy", "", "")
+      label_replace(0 * (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-router"}) + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]), "alert_state", "healthy", "", "")
       or on (alertname, severity, alert_id) label_replace(
-        gjallarhorn:alert:value{alert_group=~"gjallarhorn-router"} and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),
+        (gjallarhorn:alert:value and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-router"}) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),
         "alert_state", "fault", "", ""
       )
       or on (alertname, severity, alert_id) label_replace(
-        0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-router"} + time()
+        0 * (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-router"}) + time()
         and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])
         and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,
         "alert_state", "removed", "", ""
       )
       or on (alertname, severity, alert_id) label_replace(
-        0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-router"} + time()
+        0 * (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-router"}) + time()
         and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="unproven"}[1ms])
         and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_state="unproven"} offset 5m,
         "alert_state", "unproven", "", ""
       )
-      or on (alertname, severity, alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-router"} < time() - 604800) + time(), "alert_state", "expired", "", "")
-      or on (alertname, severity, alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-router"}, "alert_state", "no_data", "", "")
+      or on (alertname, severity, alert_id) label_replace(0 * ((gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-router"}) < time() - 604800) + time(), "alert_state", "expired", "", "")
+      or on (alertname, severity, alert_id) label_replace((gjallarhorn:alert:value and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-router"}), "alert_state", "no_data", "", "")
     labels:
       alert_group: gjallarhorn-router
 
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-router"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
-      or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-router"} - 1
+      0 * (gjallarhorn:alert:lasted and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-router"}) + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
+      or on (alertname, severity, alert_id) 0 * (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-router"}) - 1
         and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|off|unproven|expired"}[1ms])
-      or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-router"}
+      or on (alertname, severity, alert_id) (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-router"})
     labels:
       alert_group: gjallarhorn-router
 
@@ -1356,9 +1384,9 @@ groups:
   - record: gjallarhorn:evidence
     expr: |-
       label_replace(label_replace(label_replace(label_join(label_replace(label_replace(
-      floor(time() * group by (alertname, severity, alert_id, alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-router"}[1ms])))
+      floor(time() * group by (alertname, severity, alert_id, alert_state) (last_over_time(gjallarhorn:alert:state[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-router"}))
       * on (alertname, severity, alert_id) group_left (seen) topk by (alertname, severity, alert_id) (
-        1, label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0, "seen", "%.0[1]f", "", "") or on (alertname, severity, alert_id) count_values by (alertname, severity, alert_id) ("seen", floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-router"})) ^ 0
+        1, label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0, "seen", "%.0[1]f", "", "") or on (alertname, severity, alert_id) count_values by (alertname, severity, alert_id) ("seen", floor((gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-router"}))) ^ 0
       )
       * on () group_left (interval) topk(
         1, label_replace(count_values("interval", ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-router"}[3h]))), "interval", "\ninterval $1", "interval", "(.*)") ^ 0 or on () vector(1)

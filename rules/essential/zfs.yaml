@@ -62,6 +62,19 @@ groups:
       unless on (job, instance, pool) (zfs_pool_last_scrub_completed_timestamp_seconds < time() - 120)
       > on (job, instance, pool) group_left () max by (job, instance, pool) (last_over_time(gjallarhorn:term:urgent:suspended_at[1d]))
 
+  - record: gjallarhorn:term:urgent:disk_errors
+    expr: |-
+      sum by (job, instance, pool, vdev) (max by (job, instance, pool, vdev, type) (
+        zfs_vdev_errors_total{type=~"read|write|checksum"} > 0 or zfs_disk_earlier_errors > 0
+      ))
+      * on (job, instance, pool, vdev) group_left (disk) topk by (job, instance, pool, vdev) (1, zfs_vdev_info{type=~"disk|file"})
+
+  - record: gjallarhorn:term:urgent:open_vdevs
+    expr: zfs_vdev_info and on (job, instance, pool) gjallarhorn:current{alertname=~"Zfs(ErrorsOnMostDisks|DeviceErrors|DiskSlow|SpareFailed)"}
+
+  - record: gjallarhorn:term:urgent:open_errors
+    expr: zfs_vdev_errors_total and on (job, instance, pool) gjallarhorn:current{alertname=~"Zfs(ErrorsOnMostDisks|DeviceErrors|DiskSlow|SpareFailed)"}
+
   # ZfsPoolSuspended, from rules/source/essential/zfs.yaml
   - record: gjallarhorn:check
     expr: |-
@@ -250,19 +263,16 @@ groups:
     expr: |-
       label_join(
         # The fault.
-        count by (job, instance, pool) (sum by (job, instance, pool, vdev) (max by (job, instance, pool, vdev, type) (
-          zfs_vdev_errors_total{type=~"read|write|checksum"} or zfs_disk_earlier_errors
-        ))
-        * on (job, instance, pool, vdev) group_left (disk) topk by (job, instance, pool, vdev) (1, zfs_vdev_info{type=~"disk|file"}) > 0 and on (job, instance, pool, vdev) group by (job, instance, pool, vdev) (zfs_vdev_info{type=~"disk|file",class!~"spare|cache"})) >= 3
+        count by (job, instance, pool) (gjallarhorn:term:urgent:disk_errors and on (job, instance, pool, vdev) group by (job, instance, pool, vdev) (zfs_vdev_info{type=~"disk|file",class!~"spare|cache"})) >= 3
         > count by (job, instance, pool) (group by (job, instance, pool, vdev) (zfs_vdev_info{type=~"disk|file",class!~"spare|cache"})) / 2,
         "alert_id", "/", "job", "instance", "pool"
       )
       # The data that shows health.
       or gjallarhorn:current{alertname="ZfsErrorsOnMostDisks"}
       and on (job, instance, pool) (
-        group by (job, instance, pool, vdev) (zfs_vdev_info{type=~"disk|file",class!~"spare|cache"}) unless on (job, instance, pool) (
-          group by (job, instance, pool, vdev) (zfs_vdev_info{type=~"disk|file",class!~"spare|cache"}) unless on (job, instance, pool, vdev) zfs_vdev_errors_total
-          or zfs_vdev_errors_total > 0 unless on (job, instance, pool, vdev) zfs_vdev_info
+        group by (job, instance, pool, vdev) (gjallarhorn:term:urgent:open_vdevs{type=~"disk|file",class!~"spare|cache"}) unless on (job, instance, pool) (
+          group by (job, instance, pool, vdev) (gjallarhorn:term:urgent:open_vdevs{type=~"disk|file",class!~"spare|cache"}) unless on (job, instance, pool, vdev) gjallarhorn:term:urgent:open_errors
+          or gjallarhorn:term:urgent:open_errors > 0 unless on (job, instance, pool, vdev) gjallarhorn:term:urgent:open_vdevs
         )
       )
     labels:
@@ -276,12 +286,7 @@ groups:
       label_join(
         # The fault.
         (
-          (
-            sum by (job, instance, pool, vdev) (max by (job, instance, pool, vdev, type) (
-              zfs_vdev_errors_total{type=~"read|write|checksum"} or zfs_disk_earlier_errors
-            ))
-            * on (job, instance, pool, vdev) group_left (disk) topk by (job, instance, pool, vdev) (1, zfs_vdev_info{type=~"disk|file"})
-          )
+          gjallarhorn:term:urgent:disk_errors
           * on (job, instance, pool, vdev) group_left (state) (
             topk by (job, instance, pool, vdev) (1, zfs_vdev_state{state="degraded"} == 1)
             or on (job, instance, pool, vdev) max by (job, instance, pool, vdev) (zfs_vdev_state{state="online"} == 1)
@@ -289,12 +294,7 @@ groups:
           > 0
           unless on (job, instance, pool, vdev) zfs_disk_earlier_errors{was="faulted"}
           # What keeps it firing.
-          or on (job, instance, pool, vdev) (
-            sum by (job, instance, pool, vdev) (max by (job, instance, pool, vdev, type) (
-              zfs_vdev_errors_total{type=~"read|write|checksum"} or zfs_disk_earlier_errors
-            ))
-            * on (job, instance, pool, vdev) group_left (disk) topk by (job, instance, pool, vdev) (1, zfs_vdev_info{type=~"disk|file"}) > 0
-          )
+          or on (job, instance, pool, vdev) (gjallarhorn:term:urgent:disk_errors)
           and on (job, instance, pool, vdev) gjallarhorn:held{alertname="ZfsDeviceErrors"} >= 120
         )
         * on (job, instance, pool, vdev) group_left (alert_subject) topk by (job, instance, pool, vdev) (1, label_replace(zfs_vdev_info, "alert_subject", "$1", "guid", "(.*)")) ^ 0,
@@ -302,8 +302,8 @@ groups:
       )
       # The data that shows health.
       or gjallarhorn:current{alertname="ZfsDeviceErrors"}
-      and on (job, instance, pool) zfs_vdev_errors_total
-      and on (job, instance, pool) zfs_vdev_info
+      and on (job, instance, pool) gjallarhorn:term:urgent:open_errors
+      and on (job, instance, pool) gjallarhorn:term:urgent:open_vdevs
     labels:
       alert_group: gjallarhorn-zfs
       alertname: ZfsDeviceErrors
@@ -354,7 +354,7 @@ groups:
       or gjallarhorn:current{alertname="ZfsDiskSlow"}
       and on (job, instance, pool) zfs_vdev_slow_ios_total
       and on (job, instance, pool) zfs_vdev_slow_ios_total offset 15m
-      and on (job, instance, pool) zfs_vdev_info
+      and on (job, instance, pool) gjallarhorn:term:urgent:open_vdevs
     labels:
       alert_group: gjallarhorn-zfs
       alertname: ZfsDiskSlow
@@ -378,7 +378,7 @@ groups:
       # The data that shows health.
       or gjallarhorn:current{alertname="ZfsSpareFailed"}
       and on (job, instance, pool) zfs_vdev_state
-      and on (job, instance, pool) zfs_vdev_info
+      and on (job, instance, pool) gjallarhorn:term:urgent:open_vdevs
     labels:
       alert_group: gjallarhorn-zfs
       alertname: ZfsSpareFailed
@@ -430,18 +430,25 @@ groups:
       alert_state: removed
       alert_urgent: ''
 
+  - record: gjallarhorn:own
+    expr: group by (alert_group, alertname) (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}[1ms]) or gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"})
+    labels:
+      alert_group: gjallarhorn-zfs
+      alert_part: gjallarhorn-zfs-urgent
+      alert_urgent: ''
+
   - record: gjallarhorn:fault
     expr: |-
       label_replace(label_join(
-        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])
+        (last_over_time(gjallarhorn:check{alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs-urgent"})
         * on (job, instance) group_left (alert_key) topk by (job, instance) (1, last_over_time(gjallarhorn:term:machines[1ms]) or last_over_time(gjallarhorn:term:house_machines[1ms])),
         "alert_key", "\t", "alert_key", "device", "chip", "name", "alert_subject"
       ), "alert_key", "\t$1\t$2$3", "alert_key", "(?s)(.*?)\t(?:.*?\t.*?\t.*?\t(.+)|(.*?)\t*)")
       or ignoring (alert_key) label_replace(label_replace(label_replace(label_join(
-      last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",alert_state=""}[1ms]) * on (job, instance) group_left (alert_key) topk by (job, instance) (
+      (last_over_time(gjallarhorn:check{alert_state=""}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs-urgent"}) * on (job, instance) group_left (alert_key) topk by (job, instance) (
         1, label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"} ^ 0, "alert_key", "$1", "pod", "(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?")
       )
-      or ignoring (alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",alert_state=""}[1ms]),
+      or ignoring (alert_key) (last_over_time(gjallarhorn:check{alert_state=""}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs-urgent"}),
       "alert_key", "\t", "alert_key", "alert_id", "job", "instance", "alert_subject"),
       # The workload and the id. A subject takes the place of the id, together with its target if the alert is about one.
       "alert_key", "$1\t$2$3\t$4", "alert_key", "(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),
@@ -456,27 +463,27 @@ groups:
     expr: |-
       label_replace(label_replace(
       # The same id, unless it is known that another thing has it now.
-      last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}[1ms]) and on (alertname, severity, alert_id) gjallarhorn:current unless (
+      (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs-urgent"}) and on (alertname, severity, alert_id) gjallarhorn:current unless (
         gjallarhorn:fault{alert_subject!=""} and on (alertname, severity, alert_id) gjallarhorn:current{alert_subject!=""}
         unless on (alertname, severity, alert_id, alert_subject) gjallarhorn:current
       )
-      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}[1ms]) * on (alertname, severity, alert_key) group_left (alert_id) topk by (alertname, severity, alert_key) (1, gjallarhorn:current ^ 0)
+      or ignoring (alert_id) (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs-urgent"}) * on (alertname, severity, alert_key) group_left (alert_id) topk by (alertname, severity, alert_key) (1, gjallarhorn:current ^ 0)
       # A new alert. It has the labels of a node_exporter that sees the fault too, unless that is named by its address. If its id is in
       # use, it gets another.
-      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}[1ms]) and on (job, instance) node_uname_info{instance!~"(?:[0-9.]+|\\[.*\\]):\\d+"} unless on (alertname, severity, alert_id) gjallarhorn:current)
-      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}[1ms]) unless on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs-urgent"}) and on (job, instance) node_uname_info{instance!~"(?:[0-9.]+|\\[.*\\]):\\d+"} unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs-urgent"}) unless on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
       or on (alertname, severity, alert_key) (
-        topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
-        or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
+        topk by (alertname, severity, alert_key) (1, (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs-urgent"}) unless on (alertname, severity, alert_id) gjallarhorn:current)
+        or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs-urgent"})), "alert_id", "/", "alert_id", "alert_subject")
       ) unless on (alertname, severity, alert_key) (gjallarhorn:fault{alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+",alert_key!~"\t[0-9.]+[:\t].*|\t\\[.*"} and on (job, instance) node_uname_info
       unless gjallarhorn:fault offset 90s)
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",alert_state=~"open|clearing|unproven"}[1ms])
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_state=~"open|clearing|unproven"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs-urgent"}
         # Data shows health only if the rule before this one has worked.
-        unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}[1ms]))
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",alert_state="removed"}[1ms])
+        unless on () ((last_over_time(gjallarhorn:check{alert_state=""}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs-urgent"}) unless on () (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs-urgent"}))
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_state="removed"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs-urgent"}
       # Prometheus scrapes other targets, and this one no longer. The chart's pod for backups is no target while it waits for a node.
       or on (alertname, severity, alert_id) label_replace(
-        gjallarhorn:current{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",job!~"|gjallarhorn-exporter-backup",instance!=""} and on () up unless on (job, instance) up,
+        gjallarhorn:current{job!="",job!="gjallarhorn-exporter-backup",instance!=""} and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs-urgent"} and on () up unless on (job, instance) up,
         "alert_state", "removed", "", ""
       ),
       "alert_state", "fault", "alert_state", ""), "alert_state", "healthy", "alert_state", "open")
@@ -486,24 +493,24 @@ groups:
 
   - record: gjallarhorn:labels
     expr: |-
-      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",alert_state="fault"}[1ms]) ^ 0 * time() and on (job, instance) up
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",alert_state="fault"}[1ms]) ^ 0 * time() - 86400
+      (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs-urgent"}) ^ 0 * time() and on (job, instance) up
+      or on (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs-urgent"}) ^ 0 * time() - 86400
     labels:
       alert_group: gjallarhorn-zfs
       alert_urgent: ''
 
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs-urgent"}[3h]) + 1 or vector(150))) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"})
-      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"})
+      (time() - (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs-urgent"}) <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs-urgent"}[3h]) + 1 or vector(150))) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs-urgent"}))
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) ((gjallarhorn:current and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs-urgent"}))
       # A new fault. If a plain rule of an earlier release had it, or its old group, that time counts.
       or on (alertname, severity, alert_id) (
-        0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",alert_state="fault"}[1ms])))
+        0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs-urgent"})))
         + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
-        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",alert_state="fault"}[1ms])))
+        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs-urgent"})))
       ) unless ignoring (alert_id) gjallarhorn:alert:open
       # Two alerts cannot have the same labels, so this one shows its subject.
-      or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",alert_state="fault"}[1ms])))
+      or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key) (topk by (alertname, severity, alert_id) (1, (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs-urgent"})))
     labels:
       alert_group: gjallarhorn-zfs
       alert_urgent: ''
@@ -511,7 +518,7 @@ groups:
   - record: gjallarhorn:alert:value
     expr: |-
       (
-        0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"} + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))
+        0 * (gjallarhorn:alert:lasted and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs-urgent"}) + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))
         or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}[1d]) and gjallarhorn:alert:lasted
       )
       unless on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
@@ -521,35 +528,35 @@ groups:
 
   - record: gjallarhorn:alert:state
     expr: |-
-      label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]), "alert_state", "healthy", "", "")
+      label_replace(0 * (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs-urgent"}) + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]), "alert_state", "healthy", "", "")
       or on (alertname, severity, alert_id) label_replace(
-        gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"} and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),
+        (gjallarhorn:alert:value and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs-urgent"}) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),
         "alert_state", "fault", "", ""
       )
       or on (alertname, severity, alert_id) label_replace(
-        0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"} + time()
+        0 * (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs-urgent"}) + time()
         and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])
         and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,
         "alert_state", "removed", "", ""
       )
       or on (alertname, severity, alert_id) label_replace(
-        0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"} + time()
+        0 * (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs-urgent"}) + time()
         and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="unproven"}[1ms])
         and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_state="unproven"} offset 5m,
         "alert_state", "unproven", "", ""
       )
-      or on (alertname, severity, alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"} < time() - 604800) + time(), "alert_state", "expired", "", "")
-      or on (alertname, severity, alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}, "alert_state", "no_data", "", "")
+      or on (alertname, severity, alert_id) label_replace(0 * ((gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs-urgent"}) < time() - 604800) + time(), "alert_state", "expired", "", "")
+      or on (alertname, severity, alert_id) label_replace((gjallarhorn:alert:value and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs-urgent"}), "alert_state", "no_data", "", "")
     labels:
       alert_group: gjallarhorn-zfs
       alert_urgent: ''
 
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
-      or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"} - 1
+      0 * (gjallarhorn:alert:lasted and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs-urgent"}) + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
+      or on (alertname, severity, alert_id) 0 * (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs-urgent"}) - 1
         and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|off|unproven|expired"}[1ms])
-      or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}
+      or on (alertname, severity, alert_id) (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs-urgent"})
     labels:
       alert_group: gjallarhorn-zfs
       alert_urgent: ''
@@ -562,9 +569,9 @@ groups:
   - record: gjallarhorn:evidence
     expr: |-
       label_replace(label_replace(label_replace(label_join(label_replace(label_replace(
-      floor(time() * group by (alertname, severity, alert_id, alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}[1ms])))
+      floor(time() * group by (alertname, severity, alert_id, alert_state) (last_over_time(gjallarhorn:alert:state[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs-urgent"}))
       * on (alertname, severity, alert_id) group_left (seen) topk by (alertname, severity, alert_id) (
-        1, label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0, "seen", "%.0[1]f", "", "") or on (alertname, severity, alert_id) count_values by (alertname, severity, alert_id) ("seen", floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname=~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"})) ^ 0
+        1, label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0, "seen", "%.0[1]f", "", "") or on (alertname, severity, alert_id) count_values by (alertname, severity, alert_id) ("seen", floor((gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs-urgent"}))) ^ 0
       )
       * on () group_left (interval) topk(
         1, label_replace(count_values("interval", ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs-urgent"}[3h]))), "interval", "\ninterval $1", "interval", "(.*)") ^ 0 or on () vector(1)
@@ -1219,18 +1226,24 @@ groups:
       alert_group: gjallarhorn-zfs
       alert_state: removed
 
+  - record: gjallarhorn:own
+    expr: group by (alert_group, alertname) (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}[1ms]) or gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"})
+    labels:
+      alert_group: gjallarhorn-zfs
+      alert_part: gjallarhorn-zfs
+
   - record: gjallarhorn:fault
     expr: |-
       label_replace(label_join(
-        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])
+        (last_over_time(gjallarhorn:check{alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs"})
         * on (job, instance) group_left (alert_key) topk by (job, instance) (1, last_over_time(gjallarhorn:term:machines[1ms]) or last_over_time(gjallarhorn:term:house_machines[1ms])),
         "alert_key", "\t", "alert_key", "device", "chip", "name", "alert_subject"
       ), "alert_key", "\t$1\t$2$3", "alert_key", "(?s)(.*?)\t(?:.*?\t.*?\t.*?\t(.+)|(.*?)\t*)")
       or ignoring (alert_key) label_replace(label_replace(label_replace(label_join(
-      last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",alert_state=""}[1ms]) * on (job, instance) group_left (alert_key) topk by (job, instance) (
+      (last_over_time(gjallarhorn:check{alert_state=""}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs"}) * on (job, instance) group_left (alert_key) topk by (job, instance) (
         1, label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"} ^ 0, "alert_key", "$1", "pod", "(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?")
       )
-      or ignoring (alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",alert_state=""}[1ms]),
+      or ignoring (alert_key) (last_over_time(gjallarhorn:check{alert_state=""}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs"}),
       "alert_key", "\t", "alert_key", "alert_id", "job", "instance", "alert_subject"),
       # The workload and the id. A subject takes the place of the id, together with its target if the alert is about one.
       "alert_key", "$1\t$2$3\t$4", "alert_key", "(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),
@@ -1244,27 +1257,27 @@ groups:
     expr: |-
       label_replace(label_replace(
       # The same id, unless it is known that another thing has it now.
-      last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}[1ms]) and on (alertname, severity, alert_id) gjallarhorn:current unless (
+      (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs"}) and on (alertname, severity, alert_id) gjallarhorn:current unless (
         gjallarhorn:fault{alert_subject!=""} and on (alertname, severity, alert_id) gjallarhorn:current{alert_subject!=""}
         unless on (alertname, severity, alert_id, alert_subject) gjallarhorn:current
       )
-      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}[1ms]) * on (alertname, severity, alert_key) group_left (alert_id) topk by (alertname, severity, alert_key) (1, gjallarhorn:current ^ 0)
+      or ignoring (alert_id) (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs"}) * on (alertname, severity, alert_key) group_left (alert_id) topk by (alertname, severity, alert_key) (1, gjallarhorn:current ^ 0)
       # A new alert. It has the labels of a node_exporter that sees the fault too, unless that is named by its address. If its id is in
       # use, it gets another.
-      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}[1ms]) and on (job, instance) node_uname_info{instance!~"(?:[0-9.]+|\\[.*\\]):\\d+"} unless on (alertname, severity, alert_id) gjallarhorn:current)
-      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}[1ms]) unless on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs"}) and on (job, instance) node_uname_info{instance!~"(?:[0-9.]+|\\[.*\\]):\\d+"} unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs"}) unless on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
       or on (alertname, severity, alert_key) (
-        topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
-        or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
+        topk by (alertname, severity, alert_key) (1, (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs"}) unless on (alertname, severity, alert_id) gjallarhorn:current)
+        or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs"})), "alert_id", "/", "alert_id", "alert_subject")
       ) unless on (alertname, severity, alert_key) (gjallarhorn:fault{alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+",alert_key!~"\t[0-9.]+[:\t].*|\t\\[.*"} and on (job, instance) node_uname_info
       unless gjallarhorn:fault offset 90s)
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",alert_state=~"open|clearing|unproven"}[1ms])
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_state=~"open|clearing|unproven"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs"}
         # Data shows health only if the rule before this one has worked.
-        unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}[1ms]))
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",alert_state="removed"}[1ms])
+        unless on () ((last_over_time(gjallarhorn:check{alert_state=""}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs"}) unless on () (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs"}))
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_state="removed"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs"}
       # Prometheus scrapes other targets, and this one no longer. The chart's pod for backups is no target while it waits for a node.
       or on (alertname, severity, alert_id) label_replace(
-        gjallarhorn:current{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",job!~"|gjallarhorn-exporter-backup",instance!=""} and on () up unless on (job, instance) up,
+        gjallarhorn:current{job!="",job!="gjallarhorn-exporter-backup",instance!=""} and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs"} and on () up unless on (job, instance) up,
         "alert_state", "removed", "", ""
       ),
       "alert_state", "fault", "alert_state", ""), "alert_state", "healthy", "alert_state", "open")
@@ -1273,30 +1286,30 @@ groups:
 
   - record: gjallarhorn:labels
     expr: |-
-      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",alert_state="fault"}[1ms]) ^ 0 * time() and on (job, instance) up
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",alert_state="fault"}[1ms]) ^ 0 * time() - 86400
+      (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs"}) ^ 0 * time() and on (job, instance) up
+      or on (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs"}) ^ 0 * time() - 86400
     labels:
       alert_group: gjallarhorn-zfs
 
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]) + 1 or vector(150))) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"})
-      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"})
+      (time() - (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs"}) <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]) + 1 or vector(150))) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs"}))
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) ((gjallarhorn:current and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs"}))
       # A new fault. If a plain rule of an earlier release had it, or its old group, that time counts.
       or on (alertname, severity, alert_id) (
-        0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",alert_state="fault"}[1ms])))
+        0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs"})))
         + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
-        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",alert_state="fault"}[1ms])))
+        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs"})))
       ) unless ignoring (alert_id) gjallarhorn:alert:open
       # Two alerts cannot have the same labels, so this one shows its subject.
-      or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed",alert_state="fault"}[1ms])))
+      or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key) (topk by (alertname, severity, alert_id) (1, (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs"})))
     labels:
       alert_group: gjallarhorn-zfs
 
   - record: gjallarhorn:alert:value
     expr: |-
       (
-        0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"} + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))
+        0 * (gjallarhorn:alert:lasted and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs"}) + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))
         or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}[1d]) and gjallarhorn:alert:lasted
       )
       unless on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
@@ -1305,34 +1318,34 @@ groups:
 
   - record: gjallarhorn:alert:state
     expr: |-
-      label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]), "alert_state", "healthy", "", "")
+      label_replace(0 * (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs"}) + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]), "alert_state", "healthy", "", "")
       or on (alertname, severity, alert_id) label_replace(
-        gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"} and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),
+        (gjallarhorn:alert:value and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs"}) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),
         "alert_state", "fault", "", ""
       )
       or on (alertname, severity, alert_id) label_replace(
-        0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"} + time()
+        0 * (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs"}) + time()
         and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])
         and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,
         "alert_state", "removed", "", ""
       )
       or on (alertname, severity, alert_id) label_replace(
-        0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"} + time()
+        0 * (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs"}) + time()
         and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="unproven"}[1ms])
         and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_state="unproven"} offset 5m,
         "alert_state", "unproven", "", ""
       )
-      or on (alertname, severity, alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"} < time() - 604800) + time(), "alert_state", "expired", "", "")
-      or on (alertname, severity, alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}, "alert_state", "no_data", "", "")
+      or on (alertname, severity, alert_id) label_replace(0 * ((gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs"}) < time() - 604800) + time(), "alert_state", "expired", "", "")
+      or on (alertname, severity, alert_id) label_replace((gjallarhorn:alert:value and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs"}), "alert_state", "no_data", "", "")
     labels:
       alert_group: gjallarhorn-zfs
 
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
-      or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"} - 1
+      0 * (gjallarhorn:alert:lasted and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs"}) + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
+      or on (alertname, severity, alert_id) 0 * (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs"}) - 1
         and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|off|unproven|expired"}[1ms])
-      or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}
+      or on (alertname, severity, alert_id) (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs"})
     labels:
       alert_group: gjallarhorn-zfs
 
@@ -1344,9 +1357,9 @@ groups:
   - record: gjallarhorn:evidence
     expr: |-
       label_replace(label_replace(label_replace(label_join(label_replace(label_replace(
-      floor(time() * group by (alertname, severity, alert_id, alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"}[1ms])))
+      floor(time() * group by (alertname, severity, alert_id, alert_state) (last_over_time(gjallarhorn:alert:state[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs"}))
       * on (alertname, severity, alert_id) group_left (seen) topk by (alertname, severity, alert_id) (
-        1, label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0, "seen", "%.0[1]f", "", "") or on (alertname, severity, alert_id) count_values by (alertname, severity, alert_id) ("seen", floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs",alertname!~"ZfsDataErrors|ZfsDeviceErrors|ZfsDiskDropped|ZfsDiskSlow|ZfsErrorsOnMostDisks|ZfsPoolDegraded|ZfsPoolFull|ZfsPoolMissing|ZfsPoolStalled|ZfsPoolSuspended|ZfsPoolUnavailable|ZfsRedundancyExhausted|ZfsScrubNeeded|ZfsSpareFailed"})) ^ 0
+        1, label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0, "seen", "%.0[1]f", "", "") or on (alertname, severity, alert_id) count_values by (alertname, severity, alert_id) ("seen", floor((gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-zfs"}))) ^ 0
       )
       * on () group_left (interval) topk(
         1, label_replace(count_values("interval", ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]))), "interval", "\ninterval $1", "interval", "(.*)") ^ 0 or on () vector(1)

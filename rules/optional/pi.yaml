@@ -74,18 +74,25 @@ groups:
       alert_state: removed
       alert_urgent: ''
 
+  - record: gjallarhorn:own
+    expr: group by (alert_group, alertname) (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi-optional",alertname=~"PiResetByPower"}[1ms]) or gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional",alertname=~"PiResetByPower"})
+    labels:
+      alert_group: gjallarhorn-pi-optional
+      alert_part: gjallarhorn-pi-optional-urgent
+      alert_urgent: ''
+
   - record: gjallarhorn:fault
     expr: |-
       label_replace(label_join(
-        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi-optional",alertname=~"PiResetByPower",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])
+        (last_over_time(gjallarhorn:check{alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional-urgent"})
         * on (job, instance) group_left (alert_key) topk by (job, instance) (1, last_over_time(gjallarhorn:term:machines[1ms]) or last_over_time(gjallarhorn:term:house_machines[1ms])),
         "alert_key", "\t", "alert_key", "device", "chip", "name", "alert_subject"
       ), "alert_key", "\t$1\t$2$3", "alert_key", "(?s)(.*?)\t(?:.*?\t.*?\t.*?\t(.+)|(.*?)\t*)")
       or ignoring (alert_key) label_replace(label_replace(label_replace(label_join(
-      last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi-optional",alertname=~"PiResetByPower",alert_state=""}[1ms]) * on (job, instance) group_left (alert_key) topk by (job, instance) (
+      (last_over_time(gjallarhorn:check{alert_state=""}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional-urgent"}) * on (job, instance) group_left (alert_key) topk by (job, instance) (
         1, label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"} ^ 0, "alert_key", "$1", "pod", "(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?")
       )
-      or ignoring (alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi-optional",alertname=~"PiResetByPower",alert_state=""}[1ms]),
+      or ignoring (alert_key) (last_over_time(gjallarhorn:check{alert_state=""}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional-urgent"}),
       "alert_key", "\t", "alert_key", "alert_id", "job", "instance", "alert_subject"),
       # The workload and the id. A subject takes the place of the id, together with its target if the alert is about one.
       "alert_key", "$1\t$2$3\t$4", "alert_key", "(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),
@@ -100,27 +107,27 @@ groups:
     expr: |-
       label_replace(label_replace(
       # The same id, unless it is known that another thing has it now.
-      last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi-optional",alertname=~"PiResetByPower"}[1ms]) and on (alertname, severity, alert_id) gjallarhorn:current unless (
+      (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional-urgent"}) and on (alertname, severity, alert_id) gjallarhorn:current unless (
         gjallarhorn:fault{alert_subject!=""} and on (alertname, severity, alert_id) gjallarhorn:current{alert_subject!=""}
         unless on (alertname, severity, alert_id, alert_subject) gjallarhorn:current
       )
-      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi-optional",alertname=~"PiResetByPower"}[1ms]) * on (alertname, severity, alert_key) group_left (alert_id) topk by (alertname, severity, alert_key) (1, gjallarhorn:current ^ 0)
+      or ignoring (alert_id) (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional-urgent"}) * on (alertname, severity, alert_key) group_left (alert_id) topk by (alertname, severity, alert_key) (1, gjallarhorn:current ^ 0)
       # A new alert. It has the labels of a node_exporter that sees the fault too, unless that is named by its address. If its id is in
       # use, it gets another.
-      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi-optional",alertname=~"PiResetByPower"}[1ms]) and on (job, instance) node_uname_info{instance!~"(?:[0-9.]+|\\[.*\\]):\\d+"} unless on (alertname, severity, alert_id) gjallarhorn:current)
-      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi-optional",alertname=~"PiResetByPower"}[1ms]) unless on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional-urgent"}) and on (job, instance) node_uname_info{instance!~"(?:[0-9.]+|\\[.*\\]):\\d+"} unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional-urgent"}) unless on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
       or on (alertname, severity, alert_key) (
-        topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi-optional",alertname=~"PiResetByPower"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
-        or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi-optional",alertname=~"PiResetByPower"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
+        topk by (alertname, severity, alert_key) (1, (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional-urgent"}) unless on (alertname, severity, alert_id) gjallarhorn:current)
+        or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional-urgent"})), "alert_id", "/", "alert_id", "alert_subject")
       ) unless on (alertname, severity, alert_key) (gjallarhorn:fault{alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+",alert_key!~"\t[0-9.]+[:\t].*|\t\\[.*"} and on (job, instance) node_uname_info
       unless gjallarhorn:fault offset 90s)
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi-optional",alertname=~"PiResetByPower",alert_state=~"open|clearing|unproven"}[1ms])
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_state=~"open|clearing|unproven"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional-urgent"}
         # Data shows health only if the rule before this one has worked.
-        unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi-optional",alertname=~"PiResetByPower",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi-optional",alertname=~"PiResetByPower"}[1ms]))
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi-optional",alertname=~"PiResetByPower",alert_state="removed"}[1ms])
+        unless on () ((last_over_time(gjallarhorn:check{alert_state=""}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional-urgent"}) unless on () (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional-urgent"}))
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_state="removed"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional-urgent"}
       # Prometheus scrapes other targets, and this one no longer. The chart's pod for backups is no target while it waits for a node.
       or on (alertname, severity, alert_id) label_replace(
-        gjallarhorn:current{alert_group=~"gjallarhorn-pi-optional",alertname=~"PiResetByPower",job!~"|gjallarhorn-exporter-backup",instance!=""} and on () up unless on (job, instance) up,
+        gjallarhorn:current{job!="",job!="gjallarhorn-exporter-backup",instance!=""} and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional-urgent"} and on () up unless on (job, instance) up,
         "alert_state", "removed", "", ""
       ),
       "alert_state", "fault", "alert_state", ""), "alert_state", "healthy", "alert_state", "open")
@@ -130,24 +137,24 @@ groups:
 
   - record: gjallarhorn:labels
     expr: |-
-      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi-optional",alertname=~"PiResetByPower",alert_state="fault"}[1ms]) ^ 0 * time() and on (job, instance) up
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi-optional",alertname=~"PiResetByPower",alert_state="fault"}[1ms]) ^ 0 * time() - 86400
+      (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional-urgent"}) ^ 0 * time() and on (job, instance) up
+      or on (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional-urgent"}) ^ 0 * time() - 86400
     labels:
       alert_group: gjallarhorn-pi-optional
       alert_urgent: ''
 
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional",alertname=~"PiResetByPower"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-pi-optional-urgent"}[3h]) + 1 or vector(150))) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional",alertname=~"PiResetByPower"})
-      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-pi-optional",alertname=~"PiResetByPower"})
+      (time() - (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional-urgent"}) <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-pi-optional-urgent"}[3h]) + 1 or vector(150))) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional-urgent"}))
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) ((gjallarhorn:current and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional-urgent"}))
       # A new fault. If a plain rule of an earlier release had it, or its old group, that time counts.
       or on (alertname, severity, alert_id) (
-        0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi-optional",alertname=~"PiResetByPower",alert_state="fault"}[1ms])))
+        0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional-urgent"})))
         + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
-        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi-optional",alertname=~"PiResetByPower",alert_state="fault"}[1ms])))
+        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional-urgent"})))
       ) unless ignoring (alert_id) gjallarhorn:alert:open
       # Two alerts cannot have the same labels, so this one shows its subject.
-      or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi-optional",alertname=~"PiResetByPower",alert_state="fault"}[1ms])))
+      or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key) (topk by (alertname, severity, alert_id) (1, (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional-urgent"})))
     labels:
       alert_group: gjallarhorn-pi-optional
       alert_urgent: ''
@@ -155,7 +162,7 @@ groups:
   - record: gjallarhorn:alert:value
     expr: |-
       (
-        0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-pi-optional",alertname=~"PiResetByPower"} + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))
+        0 * (gjallarhorn:alert:lasted and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional-urgent"}) + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))
         or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi-optional",alertname=~"PiResetByPower"}[1d]) and gjallarhorn:alert:lasted
       )
       unless on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
@@ -165,35 +172,35 @@ groups:
 
   - record: gjallarhorn:alert:state
     expr: |-
-      label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional",alertname=~"PiResetByPower"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]), "alert_state", "healthy", "", "")
+      label_replace(0 * (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional-urgent"}) + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]), "alert_state", "healthy", "", "")
       or on (alertname, severity, alert_id) label_replace(
-        gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi-optional",alertname=~"PiResetByPower"} and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),
+        (gjallarhorn:alert:value and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional-urgent"}) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),
         "alert_state", "fault", "", ""
       )
       or on (alertname, severity, alert_id) label_replace(
-        0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional",alertname=~"PiResetByPower"} + time()
+        0 * (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional-urgent"}) + time()
         and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])
         and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,
         "alert_state", "removed", "", ""
       )
       or on (alertname, severity, alert_id) label_replace(
-        0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional",alertname=~"PiResetByPower"} + time()
+        0 * (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional-urgent"}) + time()
         and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="unproven"}[1ms])
         and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_state="unproven"} offset 5m,
         "alert_state", "unproven", "", ""
       )
-      or on (alertname, severity, alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional",alertname=~"PiResetByPower"} < time() - 604800) + time(), "alert_state", "expired", "", "")
-      or on (alertname, severity, alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi-optional",alertname=~"PiResetByPower"}, "alert_state", "no_data", "", "")
+      or on (alertname, severity, alert_id) label_replace(0 * ((gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional-urgent"}) < time() - 604800) + time(), "alert_state", "expired", "", "")
+      or on (alertname, severity, alert_id) label_replace((gjallarhorn:alert:value and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional-urgent"}), "alert_state", "no_data", "", "")
     labels:
       alert_group: gjallarhorn-pi-optional
       alert_urgent: ''
 
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-pi-optional",alertname=~"PiResetByPower"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
-      or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional",alertname=~"PiResetByPower"} - 1
+      0 * (gjallarhorn:alert:lasted and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional-urgent"}) + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
+      or on (alertname, severity, alert_id) 0 * (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional-urgent"}) - 1
         and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|off|unproven|expired"}[1ms])
-      or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional",alertname=~"PiResetByPower"}
+      or on (alertname, severity, alert_id) (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional-urgent"})
     labels:
       alert_group: gjallarhorn-pi-optional
       alert_urgent: ''
@@ -206,9 +213,9 @@ groups:
   - record: gjallarhorn:evidence
     expr: |-
       label_replace(label_replace(label_replace(label_join(label_replace(label_replace(
-      floor(time() * group by (alertname, severity, alert_id, alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-pi-optional",alertname=~"PiResetByPower"}[1ms])))
+      floor(time() * group by (alertname, severity, alert_id, alert_state) (last_over_time(gjallarhorn:alert:state[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional-urgent"}))
       * on (alertname, severity, alert_id) group_left (seen) topk by (alertname, severity, alert_id) (
-        1, label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0, "seen", "%.0[1]f", "", "") or on (alertname, severity, alert_id) count_values by (alertname, severity, alert_id) ("seen", floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional",alertname=~"PiResetByPower"})) ^ 0
+        1, label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0, "seen", "%.0[1]f", "", "") or on (alertname, severity, alert_id) count_values by (alertname, severity, alert_id) ("seen", floor((gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional-urgent"}))) ^ 0
       )
       * on () group_left (interval) topk(
         1, label_replace(count_values("interval", ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-pi-optional-urgent"}[3h]))), "interval", "\ninterval $1", "interval", "(.*)") ^ 0 or on () vector(1)
@@ -423,18 +430,24 @@ groups:
       alert_group: gjallarhorn-pi-optional
       alert_state: removed
 
+  - record: gjallarhorn:own
+    expr: group by (alert_group, alertname) (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi-optional",alertname!~"PiResetByPower"}[1ms]) or gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional",alertname!~"PiResetByPower"})
+    labels:
+      alert_group: gjallarhorn-pi-optional
+      alert_part: gjallarhorn-pi-optional
+
   - record: gjallarhorn:fault
     expr: |-
       label_replace(label_join(
-        last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi-optional",alertname!~"PiResetByPower",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms])
+        (last_over_time(gjallarhorn:check{alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional"})
         * on (job, instance) group_left (alert_key) topk by (job, instance) (1, last_over_time(gjallarhorn:term:machines[1ms]) or last_over_time(gjallarhorn:term:house_machines[1ms])),
         "alert_key", "\t", "alert_key", "device", "chip", "name", "alert_subject"
       ), "alert_key", "\t$1\t$2$3", "alert_key", "(?s)(.*?)\t(?:.*?\t.*?\t.*?\t(.+)|(.*?)\t*)")
       or ignoring (alert_key) label_replace(label_replace(label_replace(label_join(
-      last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi-optional",alertname!~"PiResetByPower",alert_state=""}[1ms]) * on (job, instance) group_left (alert_key) topk by (job, instance) (
+      (last_over_time(gjallarhorn:check{alert_state=""}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional"}) * on (job, instance) group_left (alert_key) topk by (job, instance) (
         1, label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"} ^ 0, "alert_key", "$1", "pod", "(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?")
       )
-      or ignoring (alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi-optional",alertname!~"PiResetByPower",alert_state=""}[1ms]),
+      or ignoring (alert_key) (last_over_time(gjallarhorn:check{alert_state=""}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional"}),
       "alert_key", "\t", "alert_key", "alert_id", "job", "instance", "alert_subject"),
       # The workload and the id. A subject takes the place of the id, together with its target if the alert is about one.
       "alert_key", "$1\t$2$3\t$4", "alert_key", "(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),
@@ -448,27 +461,27 @@ groups:
     expr: |-
       label_replace(label_replace(
       # The same id, unless it is known that another thing has it now.
-      last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi-optional",alertname!~"PiResetByPower"}[1ms]) and on (alertname, severity, alert_id) gjallarhorn:current unless (
+      (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional"}) and on (alertname, severity, alert_id) gjallarhorn:current unless (
         gjallarhorn:fault{alert_subject!=""} and on (alertname, severity, alert_id) gjallarhorn:current{alert_subject!=""}
         unless on (alertname, severity, alert_id, alert_subject) gjallarhorn:current
       )
-      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi-optional",alertname!~"PiResetByPower"}[1ms]) * on (alertname, severity, alert_key) group_left (alert_id) topk by (alertname, severity, alert_key) (1, gjallarhorn:current ^ 0)
+      or ignoring (alert_id) (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional"}) * on (alertname, severity, alert_key) group_left (alert_id) topk by (alertname, severity, alert_key) (1, gjallarhorn:current ^ 0)
       # A new alert. It has the labels of a node_exporter that sees the fault too, unless that is named by its address. If its id is in
       # use, it gets another.
-      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi-optional",alertname!~"PiResetByPower"}[1ms]) and on (job, instance) node_uname_info{instance!~"(?:[0-9.]+|\\[.*\\]):\\d+"} unless on (alertname, severity, alert_id) gjallarhorn:current)
-      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi-optional",alertname!~"PiResetByPower"}[1ms]) unless on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional"}) and on (job, instance) node_uname_info{instance!~"(?:[0-9.]+|\\[.*\\]):\\d+"} unless on (alertname, severity, alert_id) gjallarhorn:current)
+      or on (alertname, severity, alert_key) topk by (alertname, severity, alert_key) (1, (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional"}) unless on (job, instance) node_uname_info unless on (alertname, severity, alert_id) gjallarhorn:current)
       or on (alertname, severity, alert_key) (
-        topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi-optional",alertname!~"PiResetByPower"}[1ms]) unless on (alertname, severity, alert_id) gjallarhorn:current)
-        or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi-optional",alertname!~"PiResetByPower"}[1ms])), "alert_id", "/", "alert_id", "alert_subject")
+        topk by (alertname, severity, alert_key) (1, (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional"}) unless on (alertname, severity, alert_id) gjallarhorn:current)
+        or on (alertname, severity, alert_key) label_join(topk by (alertname, severity, alert_key) (1, (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional"})), "alert_id", "/", "alert_id", "alert_subject")
       ) unless on (alertname, severity, alert_key) (gjallarhorn:fault{alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+",alert_key!~"\t[0-9.]+[:\t].*|\t\\[.*"} and on (job, instance) node_uname_info
       unless gjallarhorn:fault offset 90s)
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi-optional",alertname!~"PiResetByPower",alert_state=~"open|clearing|unproven"}[1ms])
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_state=~"open|clearing|unproven"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional"}
         # Data shows health only if the rule before this one has worked.
-        unless on () (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi-optional",alertname!~"PiResetByPower",alert_state=""}[1ms]) unless on () last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi-optional",alertname!~"PiResetByPower"}[1ms]))
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi-optional",alertname!~"PiResetByPower",alert_state="removed"}[1ms])
+        unless on () ((last_over_time(gjallarhorn:check{alert_state=""}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional"}) unless on () (last_over_time(gjallarhorn:fault[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional"}))
+      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:check{alert_state="removed"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional"}
       # Prometheus scrapes other targets, and this one no longer. The chart's pod for backups is no target while it waits for a node.
       or on (alertname, severity, alert_id) label_replace(
-        gjallarhorn:current{alert_group=~"gjallarhorn-pi-optional",alertname!~"PiResetByPower",job!~"|gjallarhorn-exporter-backup",instance!=""} and on () up unless on (job, instance) up,
+        gjallarhorn:current{job!="",job!="gjallarhorn-exporter-backup",instance!=""} and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional"} and on () up unless on (job, instance) up,
         "alert_state", "removed", "", ""
       ),
       "alert_state", "fault", "alert_state", ""), "alert_state", "healthy", "alert_state", "open")
@@ -477,30 +490,30 @@ groups:
 
   - record: gjallarhorn:labels
     expr: |-
-      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi-optional",alertname!~"PiResetByPower",alert_state="fault"}[1ms]) ^ 0 * time() and on (job, instance) up
-      or on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi-optional",alertname!~"PiResetByPower",alert_state="fault"}[1ms]) ^ 0 * time() - 86400
+      (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional"}) ^ 0 * time() and on (job, instance) up
+      or on (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional"}) ^ 0 * time() - 86400
     labels:
       alert_group: gjallarhorn-pi-optional
 
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional",alertname!~"PiResetByPower"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-pi-optional"}[3h]) + 1 or vector(150))) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional",alertname!~"PiResetByPower"})
-      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-pi-optional",alertname!~"PiResetByPower"})
+      (time() - (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional"}) <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-pi-optional"}[3h]) + 1 or vector(150))) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional"}))
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) ((gjallarhorn:current and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional"}))
       # A new fault. If a plain rule of an earlier release had it, or its old group, that time counts.
       or on (alertname, severity, alert_id) (
-        0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi-optional",alertname!~"PiResetByPower",alert_state="fault"}[1ms])))
+        0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional"})))
         + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
-        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi-optional",alertname!~"PiResetByPower",alert_state="fault"}[1ms])))
+        or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key, alert_subject) (topk by (alertname, severity, alert_id) (1, (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional"})))
       ) unless ignoring (alert_id) gjallarhorn:alert:open
       # Two alerts cannot have the same labels, so this one shows its subject.
-      or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi-optional",alertname!~"PiResetByPower",alert_state="fault"}[1ms])))
+      or on (alertname, severity, alert_id) 0 * group without (alert_state, alert_key) (topk by (alertname, severity, alert_id) (1, (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional"})))
     labels:
       alert_group: gjallarhorn-pi-optional
 
   - record: gjallarhorn:alert:value
     expr: |-
       (
-        0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-pi-optional",alertname!~"PiResetByPower"} + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))
+        0 * (gjallarhorn:alert:lasted and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional"}) + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))
         or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi-optional",alertname!~"PiResetByPower"}[1d]) and gjallarhorn:alert:lasted
       )
       unless on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
@@ -509,34 +522,34 @@ groups:
 
   - record: gjallarhorn:alert:state
     expr: |-
-      label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional",alertname!~"PiResetByPower"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]), "alert_state", "healthy", "", "")
+      label_replace(0 * (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional"}) + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]), "alert_state", "healthy", "", "")
       or on (alertname, severity, alert_id) label_replace(
-        gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi-optional",alertname!~"PiResetByPower"} and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),
+        (gjallarhorn:alert:value and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional"}) and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),
         "alert_state", "fault", "", ""
       )
       or on (alertname, severity, alert_id) label_replace(
-        0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional",alertname!~"PiResetByPower"} + time()
+        0 * (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional"}) + time()
         and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])
         and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,
         "alert_state", "removed", "", ""
       )
       or on (alertname, severity, alert_id) label_replace(
-        0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional",alertname!~"PiResetByPower"} + time()
+        0 * (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional"}) + time()
         and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="unproven"}[1ms])
         and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_state="unproven"} offset 5m,
         "alert_state", "unproven", "", ""
       )
-      or on (alertname, severity, alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional",alertname!~"PiResetByPower"} < time() - 604800) + time(), "alert_state", "expired", "", "")
-      or on (alertname, severity, alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi-optional",alertname!~"PiResetByPower"}, "alert_state", "no_data", "", "")
+      or on (alertname, severity, alert_id) label_replace(0 * ((gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional"}) < time() - 604800) + time(), "alert_state", "expired", "", "")
+      or on (alertname, severity, alert_id) label_replace((gjallarhorn:alert:value and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional"}), "alert_state", "no_data", "", "")
     labels:
       alert_group: gjallarhorn-pi-optional
 
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-pi-optional",alertname!~"PiResetByPower"} + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
-      or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional",alertname!~"PiResetByPower"} - 1
+      0 * (gjallarhorn:alert:lasted and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional"}) + time() and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
+      or on (alertname, severity, alert_id) 0 * (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional"}) - 1
         and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|off|unproven|expired"}[1ms])
-      or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional",alertname!~"PiResetByPower"}
+      or on (alertname, severity, alert_id) (gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional"})
     labels:
       alert_group: gjallarhorn-pi-optional
 
@@ -548,9 +561,9 @@ groups:
   - record: gjallarhorn:evidence
     expr: |-
       label_replace(label_replace(label_replace(label_join(label_replace(label_replace(
-      floor(time() * group by (alertname, severity, alert_id, alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-pi-optional",alertname!~"PiResetByPower"}[1ms])))
+      floor(time() * group by (alertname, severity, alert_id, alert_state) (last_over_time(gjallarhorn:alert:state[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional"}))
       * on (alertname, severity, alert_id) group_left (seen) topk by (alertname, severity, alert_id) (
-        1, label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0, "seen", "%.0[1]f", "", "") or on (alertname, severity, alert_id) count_values by (alertname, severity, alert_id) ("seen", floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional",alertname!~"PiResetByPower"})) ^ 0
+        1, label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0, "seen", "%.0[1]f", "", "") or on (alertname, severity, alert_id) count_values by (alertname, severity, alert_id) ("seen", floor((gjallarhorn:alert:open and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-pi-optional"}))) ^ 0
       )
       * on () group_left (interval) topk(
         1, label_replace(count_values("interval", ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-pi-optional"}[3h]))), "interval", "\ninterval $1", "interval", "(.*)") ^ 0 or on () vector(1)

@@ -35,6 +35,7 @@ pub const RECORDED: &[&str] = &[
     HELD,
     LAST,
     CHECK,
+    "gjallarhorn:own",
     "gjallarhorn:fault",
     LABELS,
     EVIDENCE,
@@ -78,6 +79,9 @@ impl Memory {
         }
         for rule in memory.before.iter_mut().chain(&mut memory.after) {
             rule.expr = names.fill(&rule.expr)?;
+            for value in rule.labels.values_mut() {
+                *value = names.fill(value)?;
+            }
             let is_of_part = rule.record.as_deref() == Some(EVALUATED);
             let label = if is_of_part { &name } else { &group.name };
             rule.labels.insert("alert_group".to_owned(), label.clone());

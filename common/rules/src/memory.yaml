@@ -7,17 +7,19 @@
 # as stale.
 terms:
   key: (alertname, severity, alert_key)
-  open: gjallarhorn:alert:open{${group}}
-  current: gjallarhorn:current{${group}}
-  lasted: gjallarhorn:alert:lasted{${group}}
-  value: gjallarhorn:alert:value{${group}}
-  checked: last_over_time(gjallarhorn:check{${group},alert_state=""}[1ms])
+  # Keeps the series of this group, as `{${group}}` does. Prometheus compiles that long pattern anew at each use and each evaluation.
+  own: and on (alert_group, alertname) gjallarhorn:own{alert_part="${name}"}
+  open: (gjallarhorn:alert:open ${own})
+  current: (gjallarhorn:current ${own})
+  lasted: (gjallarhorn:alert:lasted ${own})
+  value: (gjallarhorn:alert:value ${own})
+  checked: (last_over_time(gjallarhorn:check{alert_state=""}[1ms]) ${own})
   # The alerts that work from both the host role and node_exporter.
   of_both: Host(DiskF|Inodes|Memory|OutOf|Reboot|Link|TooHot|Clock|Unit).*|Ecc.*orrected
   # Their faults. The key is the host and the subject, or else the device, chip or unit.
   of_machine: |-
     label_replace(label_join(
-      last_over_time(gjallarhorn:check{${group},alert_state="",alertname=~"${of_both}"}[1ms])
+      (last_over_time(gjallarhorn:check{alert_state="",alertname=~"${of_both}"}[1ms]) ${own})
       * on (job, instance) group_left (alert_key) topk by (job, instance) (1, last_over_time(gjallarhorn:term:machines[1ms]) or last_over_time(gjallarhorn:term:house_machines[1ms])),
       "alert_key", "\t", "alert_key", "device", "chip", "name", "alert_subject"
     ), "alert_key", "\t$1\t$2$3", "alert_key", "(?s)(.*?)\t(?:.*?\t.*?\t.*?\t(.+)|(.*?)\t*)")
@@ -25,9 +27,9 @@ terms:
   too_new: |-
     gjallarhorn:fault{alertname=~"${of_both}",instance=~"${address}",alert_key!~"\t[0-9.]+[:\t].*|\t\\[.*"} and on (job, instance) node_uname_info
     unless gjallarhorn:fault offset 90s
-  found: last_over_time(gjallarhorn:fault{${group}}[1ms])
+  found: (last_over_time(gjallarhorn:fault[1ms]) ${own})
   healthy: last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
-  fault: last_over_time(gjallarhorn:alert:observed{${group},alert_state="fault"}[1ms])
+  fault: (${any_fault} ${own})
   # What their old group has recorded of the alerts that are now in another one.
   moved: alertname=~"${moved_names}",alert_group=~"${moved_from}"
   # These two are empty while no alert moves. The first takes an alert from its old group, and the second gives the new one its time.
@@ -38,7 +40,7 @@ terms:
   any_open: gjallarhorn:alert:open
   any_current: gjallarhorn:current
   any_fault: last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
-  state: last_over_time(gjallarhorn:alert:state{${group}}[1ms])
+  state: last_over_time(gjallarhorn:alert:state[1ms]) ${own}
   interval: idelta(gjallarhorn:alert:evaluated{alert_group="${name}"}[3h])
   address: (?:[0-9.]+|\\[.*\\]):\\d+
   # What Kubernetes appends to the name of a Deployment.
@@ -61,8 +63,8 @@ before:
   # The same alerts with the labels that their fault had last, and for how many seconds it was seen. Checks match their data with these.
   - record: gjallarhorn:current
     expr: |-
-      0 * (topk by ${alert} (1, last_over_time(gjallarhorn:labels{${group}}[${memory}])) or on ${alert} ${open})
-      + on ${alert} group_left () max by ${alert} (last_over_time(${lasted}[${memory}]) and ${any_open})
+      0 * (topk by ${alert} (1, last_over_time(gjallarhorn:labels{${group}}[${memory}])) or on ${alert} gjallarhorn:alert:open{${group}})
+      + on ${alert} group_left () max by ${alert} (last_over_time(gjallarhorn:alert:lasted{${group}}[${memory}]) and ${any_open})
     labels: {alert_state: open}
 
   # The same for `while`. If the target of an alert is gone, this has the `instance` of its successor: the same workload or host.
@@ -70,22 +72,27 @@ before:
     expr: |-
       max without (alert_state, alert_key, alert_subject) (
       topk by ${alert} (1, label_replace(
-        label_join(${current} unless on (job, instance) up, "alert_key", "\t", "alert_key", "instance"),
+        label_join(gjallarhorn:current{${group}} unless on (job, instance) up, "alert_key", "\t", "alert_key", "instance"),
         "alert_key", "$1$2$3", "alert_key", "(?s)([^\t]+)\t.*(:\\d+)|${host}"
       ))
       * on (job, alert_key) group_left (instance) topk by (job, alert_key) (1, label_replace(
         label_join(up ^ 0 and on (job) ${any_current}, "alert_key", "\t", "pod", "instance"),
         "alert_key", "$1$2$3", "alert_key", "(.+?)(?:${pod_suffix})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|${host}"
       ))
-      or on ${alert} ${current})
+      or on ${alert} gjallarhorn:current{${group}})
 
   # The same with the last value of each fault.
   - record: gjallarhorn:last
     expr: |-
       0 * gjallarhorn:held{${group}}
-      + on ${alert} group_left () max by ${alert} (last_over_time(${value}[${memory}]) and ${any_open})
+      + on ${alert} group_left () max by ${alert} (last_over_time(gjallarhorn:alert:value{${group}}[${memory}]) and ${any_open})
 
 after:
+  # The alerts of this group that are open or have a fault.
+  - record: gjallarhorn:own
+    expr: group by (alert_group, alertname) (last_over_time(gjallarhorn:check{${group}}[1ms]) or gjallarhorn:alert:open{${group}})
+    labels: {alert_part: "${name}"}
+
   # Each fault with `alert_key`, the name of its thing that outlasts a new device name, a new pod and a new form of `instance`.
   - record: gjallarhorn:fault
     expr: |-
@@ -120,13 +127,13 @@ after:
         topk by ${key} (1, ${found} unless on ${alert} ${any_current})
         or on ${key} label_join(topk by ${key} (1, ${found}), "alert_id", "/", "alert_id", "alert_subject")
       ) unless on ${key} (${too_new})
-      or on ${alert} last_over_time(gjallarhorn:check{${group},alert_state=~"open|clearing|unproven"}[1ms])
+      or on ${alert} last_over_time(gjallarhorn:check{alert_state=~"open|clearing|unproven"}[1ms]) ${own}
         # Data shows health only if the rule before this one has worked.
         unless on () (${checked} unless on () ${found})
-      or on ${alert} last_over_time(gjallarhorn:check{${group},alert_state="removed"}[1ms])
+      or on ${alert} last_over_time(gjallarhorn:check{alert_state="removed"}[1ms]) ${own}
       # Prometheus scrapes other targets, and this one no longer. The chart's pod for backups is no target while it waits for a node.
       or on ${alert} label_replace(
-        gjallarhorn:current{${group},job!~"|gjallarhorn-exporter-backup",instance!=""} and on () up unless on (job, instance) up,
+        gjallarhorn:current{job!="",job!="gjallarhorn-exporter-backup",instance!=""} ${own} and on () up unless on (job, instance) up,
         "alert_state", "removed", "", ""
       ),
       "alert_state", "fault", "alert_state", ""), "alert_state", "healthy", "alert_state", "open")
@@ -156,7 +163,7 @@ after:
     expr: |-
       (
         0 * ${lasted} + on ${alert} group_left () max by ${alert} (${any_fault})
-        or last_over_time(${value}[${memory}]) and gjallarhorn:alert:lasted
+        or last_over_time(gjallarhorn:alert:value{${group}}[${memory}]) and gjallarhorn:alert:lasted
       )
       unless on ${alert} ${healthy}
 

@@ -311,10 +311,12 @@ groups:
   # ZfsErrorsOnMostDisks, from rules/source/essential/zfs.yaml
   - alert: ZfsErrorsOnMostDisks
     expr: |-
-      count by (job, instance, pool) (sum by (job, instance, pool, vdev) (max by (job, instance, pool, vdev, type) (
-        zfs_vdev_errors_total{type=~"read|write|checksum"} or zfs_disk_earlier_errors
-      ))
-      * on (job, instance, pool, vdev) group_left (disk) topk by (job, instance, pool, vdev) (1, zfs_vdev_info{type=~"disk|file"}) > 0 and on (job, instance, pool, vdev) group by (job, instance, pool, vdev) (zfs_vdev_info{type=~"disk|file",class!~"spare|cache"})) >= 3
+      count by (job, instance, pool) ((
+        sum by (job, instance, pool, vdev) (max by (job, instance, pool, vdev, type) (
+          zfs_vdev_errors_total{type=~"read|write|checksum"} > 0 or zfs_disk_earlier_errors > 0
+        ))
+        * on (job, instance, pool, vdev) group_left (disk) topk by (job, instance, pool, vdev) (1, zfs_vdev_info{type=~"disk|file"})
+      ) and on (job, instance, pool, vdev) group by (job, instance, pool, vdev) (zfs_vdev_info{type=~"disk|file",class!~"spare|cache"})) >= 3
       > count by (job, instance, pool) (group by (job, instance, pool, vdev) (zfs_vdev_info{type=~"disk|file",class!~"spare|cache"})) / 2
     labels:
       severity: warning
@@ -330,7 +332,7 @@ groups:
     expr: |-
       (
         sum by (job, instance, pool, vdev) (max by (job, instance, pool, vdev, type) (
-          zfs_vdev_errors_total{type=~"read|write|checksum"} or zfs_disk_earlier_errors
+          zfs_vdev_errors_total{type=~"read|write|checksum"} > 0 or zfs_disk_earlier_errors > 0
         ))
         * on (job, instance, pool, vdev) group_left (disk) topk by (job, instance, pool, vdev) (1, zfs_vdev_info{type=~"disk|file"})
       )

@@ -55,17 +55,21 @@ groups:
       role_forgotten: |-
         on (job, instance) gjallarhorn_role_expected
         unless on (job, instance, role) gjallarhorn_role_expected == 1
+      # A host has some 30 sources, and only those with an open alert need a proof of their health. All rules share these two selections.
+      of_open: and on (job, instance, role, source) (gjallarhorn:current{source!=""} or gjallarhorn:held{source!=""})
+      source_waits: gjallarhorn_source_blocked_seconds ${of_open}
+      source_results: gjallarhorn_source_up ${of_open}
       # The exporter answers, and does not read this source any more or finds that the host does not have it.
       source_gone: |-
         on (job, instance) gjallarhorn_build_info
         unless on (job, instance, role, source) (
-          gjallarhorn_source_blocked_seconds
+          ${source_waits}
           unless on (job, instance, role, source, item) gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"} == 1
         )
       # After a restart of the exporter, an attempt that will hang has not been stuck yet, and has no result.
       source_answers: |-
-        gjallarhorn_source_blocked_seconds
-        and on (job, instance, role, source, item) gjallarhorn_source_up
+        ${source_waits}
+        and on (job, instance, role, source, item) ${source_results}
       failing_rules: |-
         sum by (job, instance, rule_group) (
           (increase(prometheus_rule_evaluation_failures_total[3m]) or idelta(prometheus_rule_evaluation_failures_total[5m]))
@@ -81,7 +85,7 @@ groups:
       earlier_evaluation: scalar(max(last_over_time(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching-urgent"}[30m] offset 2m)))
       id: >-
         {{ with .Labels }}{{ .alertname }}/{{ .severity }}/{{ printf (or (and (match "[[:cntrl:]]" .alert_id) "%q") "%s") .alert_id }}{{ end }}
-    recorded: [usual_name]
+    recorded: [usual_name, source_waits, source_results]
     plain_terms:
       down_for: ALERTS_FOR_STATE
       # A setting may give the critical rule another severity.
@@ -330,7 +334,7 @@ groups:
         roles: [zfs]
         for: 1m
         expr: max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role="zfs"}) > ${seconds}
-        while: gjallarhorn_source_blocked_seconds{role="zfs"} > 0
+        while: ${source_waits}{role="zfs"} > 0
         identity: [job, instance, role, source]
         healthy: ${source_answers}
         removed: ${source_gone}
@@ -362,7 +366,7 @@ groups:
         roles: [smart, pi, node, host, quorum, backup, house]
         for: 1m
         expr: max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role!="zfs"}) > ${seconds}
-        while: gjallarhorn_source_blocked_seconds{role!="zfs"} > 0
+        while: ${source_waits}{role!="zfs"} > 0
         identity: [job, instance, role, source]
         healthy: ${source_answers}
         removed: ${source_gone}
@@ -417,12 +421,12 @@ groups:
         identity: [job, instance, role, source]
         healthy: |-
           (
-            gjallarhorn_source_up == 1
+            ${source_results} == 1
             or time() - gjallarhorn_source_last_success_timestamp_seconds <= ${seconds}
           )
           and on (job, instance, role) gjallarhorn_role_expected == 1
           # After a restart of the exporter, every item has to be tried first.
-          unless on (job, instance, role, source) (gjallarhorn_source_blocked_seconds unless gjallarhorn_source_up)
+          unless on (job, instance, role, source) (${source_waits} unless ${source_results})
         removed: ${source_gone}
         tile: no {role} data
         placeholders: {ROLE: role}

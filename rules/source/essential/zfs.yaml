@@ -23,11 +23,17 @@ groups:
       out_of_service: zfs_pool_state{state!~"online|degraded"} == 1
       shut: zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}
       disks: topk by (job, instance, pool, vdev) (1, zfs_vdev_info{type=~"disk|file"})
+      # The disks with errors, and their number.
       disk_errors: |-
         sum by (job, instance, pool, vdev) (max by (job, instance, pool, vdev, type) (
-          zfs_vdev_errors_total{type=~"read|write|checksum"} or zfs_disk_earlier_errors
+          zfs_vdev_errors_total{type=~"read|write|checksum"} > 0 or zfs_disk_earlier_errors > 0
         ))
         * on (job, instance, pool, vdev) group_left (disk) ${disks}
+      # Only a pool with an open alert about its disks needs a proof of their health. These rules share the two selections.
+      of_open_pools: and on (job, instance, pool) gjallarhorn:current{alertname=~"Zfs(ErrorsOnMostDisks|DeviceErrors|DiskSlow|SpareFailed)"}
+      open_vdevs: zfs_vdev_info ${of_open_pools}
+      open_errors: zfs_vdev_errors_total ${of_open_pools}
+      open_disks: group by (job, instance, pool, vdev) (${open_vdevs}{type=~"disk|file",class!~"spare|cache"})
       pool_disks: group by (job, instance, pool, vdev) (zfs_vdev_info{type=~"disk|file",class!~"spare|cache"})
       # Of each top-level vdev that was built with some.
       redundancy: |-
@@ -176,7 +182,7 @@ groups:
           unless on (job, instance, pool) time() - zfs_pool_last_scrub_completed_timestamp_seconds < 86400
         )
       most_have_errors: query (printf `ALERTS{%s,alertname="ZfsErrorsOnMostDisks"}` $p)
-    recorded: [percent_full, last_scrub, suspended_at]
+    recorded: [percent_full, last_scrub, suspended_at, disk_errors, open_vdevs, open_errors]
     rules:
       - alert: ZfsPoolSuspended
         # Read at each scrape without a lock, so it fires even while every `zpool` command hangs.
@@ -591,15 +597,15 @@ groups:
         # it comes before the alerts about each disk.
         urgent: true
         expr: |-
-          count by (job, instance, pool) (${disk_errors} > 0 and on (job, instance, pool, vdev) ${pool_disks}) >= 3
+          count by (job, instance, pool) (${disk_errors} and on (job, instance, pool, vdev) ${pool_disks}) >= 3
           > count by (job, instance, pool) (${pool_disks}) / 2
         condition: count by (job, instance, pool) (sum without (type) (zfs_vdev_errors_total) > 0) >= 3
         identity: [job, instance, pool]
         # A disk that has only one of the two series cannot be counted.
         healthy: |-
-          ${pool_disks} unless on (job, instance, pool) (
-            ${pool_disks} unless on (job, instance, pool, vdev) zfs_vdev_errors_total
-            or zfs_vdev_errors_total > 0 unless on (job, instance, pool, vdev) zfs_vdev_info
+          ${open_disks} unless on (job, instance, pool) (
+            ${open_disks} unless on (job, instance, pool, vdev) ${open_errors}
+            or ${open_errors} > 0 unless on (job, instance, pool, vdev) ${open_vdevs}
           )
         removed: ${pool_removed}
         tile: errors on most disks
@@ -627,9 +633,7 @@ groups:
         urgent: true
         for: 2m
         expr: |-
-          (
-            ${disk_errors}
-          )
+          ${disk_errors}
           * on (job, instance, pool, vdev) group_left (state) (
             topk by (job, instance, pool, vdev) (1, zfs_vdev_state{state="degraded"} == 1)
             or on (job, instance, pool, vdev) max by (job, instance, pool, vdev) (zfs_vdev_state{state="online"} == 1)
@@ -637,12 +641,12 @@ groups:
           > 0
           unless on (job, instance, pool, vdev) zfs_disk_earlier_errors{was="faulted"}
         condition: zfs_vdev_errors_total{type=~"read|write|checksum"} > 0
-        while: ${disk_errors} > 0
+        while: ${disk_errors}
         identity: [job, instance, pool, vdev]
         subject: ${guids}
         healthy: |-
-          on (job, instance, pool) zfs_vdev_errors_total
-          and on (job, instance, pool) zfs_vdev_info
+          on (job, instance, pool) ${open_errors}
+          and on (job, instance, pool) ${open_vdevs}
         removed: ${pool_removed}
         tile: "{disk}: errors"
         placeholders: {POOL: pool, OLD: guid}
@@ -739,7 +743,7 @@ groups:
         healthy: |-
           on (job, instance, pool) zfs_vdev_slow_ios_total
           and on (job, instance, pool) zfs_vdev_slow_ios_total offset 15m
-          and on (job, instance, pool) zfs_vdev_info
+          and on (job, instance, pool) ${open_vdevs}
         removed: ${pool_removed}
         tile: "{disk}: slow"
         placeholders: {POOL: pool, OLD: guid}
@@ -788,7 +792,7 @@ groups:
         subject: ${guids}
         healthy: |-
           on (job, instance, pool) zfs_vdev_state
-          and on (job, instance, pool) zfs_vdev_info
+          and on (job, instance, pool) ${open_vdevs}
         removed: ${pool_removed}
         tile: "{disk}: spare has failed"
         placeholders: {POOL: pool, OLD: guid, POOL DISK: guid}

@@ -71,7 +71,7 @@ Sets each of `paths` in `into` to its groups. One file of each joined group has 
 {{- $labels = append $labels (trimPrefix "gjallarhorn-" $label) }}
 {{- $urgent = concat $urgent (get $.alertsOf (print $label "-urgent") | default list) }}
 {{- end }}
-{{- /* It is in the rules some 40 times, so several names share their start. */ -}}
+{{- /* It is in the rules eleven times, so several names share their start. */ -}}
 alert_group=~"gjallarhorn-{{ printf (ternary "%s" "(%s)" (eq (len $labels) 1)) (join "|" $labels) }}"
 {{- with $urgent }},alertname{{ ternary "=~" "!~" (hasSuffix "-urgent" (first $.parts).name) }}"{{ uniq . | sortAlpha | join "|" }}"{{ end }}
 {{- end }}
