@@ -22,7 +22,7 @@ from contextlib import ExitStack
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from lib import history, house
+from lib import copies, history
 from lib.procs import field, own_ns
 from lib.results import measured, publish
 from lost_disk import PEER, TOP, launch
@@ -57,7 +57,7 @@ def main() -> None:
 
     with ExitStack() as running:
         work = Path(running.enter_context(tempfile.TemporaryDirectory()))
-        port = house.start(running, options.programs.resolve(), work)
+        port = copies.start(running, options.programs.resolve(), work)
         old = chart_rules(released(CHART), work / "released")
         new = chart_rules((TOP / CHART).read_text(), work / "chart")
         sets = {
@@ -69,7 +69,7 @@ def main() -> None:
 
         text = f"{measured()}.\n"
         for hosts in HOSTS:
-            job, past = house.scrape_job(port, hosts), work / f"past-{hosts}"
+            job, past = copies.scrape_job(port, hosts), work / f"past-{hosts}"
             samples = write_history(past, job, [old, new])
             costs = measure(sets, job, past)
             text += f"\n**{hosts} hosts**, with {samples:,} samples of history. {table(costs)}\n{profile(costs)}"

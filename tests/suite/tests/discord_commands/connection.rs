@@ -147,7 +147,8 @@ fn after_a_final_close_code_there_is_no_further_login() -> Result<()> {
 
 #[test]
 fn a_connection_that_ends_or_is_dead_is_replaced_without_a_warning() -> Result<()> {
-    let troubles: [(&str, fn(&Peer)); 6] = [
+    type Trouble = fn(&Peer);
+    let troubles: [(&str, Trouble); 6] = [
         ("it breaks off", |peer| peer.app.close(None)),
         ("the code 4009", |peer| peer.app.close(Some(4009))),
         ("asks for a new one", |peer| {

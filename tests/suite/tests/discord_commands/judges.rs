@@ -10,8 +10,8 @@ use super::*;
 const INSTALL: Duration = Duration::from_secs(300);
 
 fn python(script: &str) -> Program {
-    let folder = checkout().join("tests/rig/discord");
-    Program::new(script, folder.join("python.sh")).arg(folder.join(script))
+    let folder = checkout().join("tests/suite/tests/discord_commands");
+    Program::new(script, checkout().join("tests/rig/discord/python.sh")).arg(folder.join(script))
 }
 
 #[test]

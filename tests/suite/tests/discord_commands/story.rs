@@ -2,8 +2,6 @@
 
 #![expect(clippy::print_stdout, reason = "a person reads the answers")]
 
-use std::time::Instant;
-
 use gjallarhorn_rig::chain::{Alertmanager, Exporter, Machine, Pace, Prometheus};
 use gjallarhorn_rig::place::free_port;
 
@@ -88,7 +86,6 @@ fn the_owner_reads_mutes_hears_of_a_second_disk_and_sees_the_house_healthy() -> 
 
     machine.swap("2.3.9/exhausted")?;
     ring("can lose 0 more")?;
-    let both_lost = Instant::now();
     let worse = told(
         home.owner
             .press(&house(&home, "🔴 1 critical")?, "can lose 0 more")?,
@@ -114,8 +111,11 @@ fn the_owner_reads_mutes_hears_of_a_second_disk_and_sees_the_house_healthy() -> 
     })?);
 
     // A disk that is back within a minute would get a warning about its cable.
-    let is_lasting = || (both_lost.elapsed() > Duration::from_secs(65)).then_some(());
-    until("a minute without the disks", TOLD, is_lasting)?;
+    until("a minute without the disks", TOLD, || {
+        let house = home.owner.ask("house", &[]).ok()?.to_string();
+        let worst = house.lines().find(|line| line.contains("can lose 0"))?;
+        worst.contains(" min ago").then_some(())
+    })?;
     machine.swap("2.3.9/healthy")?;
     house(&home, "✅ All is well")?;
     has(

@@ -43,7 +43,9 @@ class Copies(BaseHTTPRequestHandler):
 def start(running: ExitStack, programs: Path, folder: Path) -> int:
     """Starts the house, and returns the port of its copies."""
     settings = {"HOUSE": "1", "RUN_NETWORK": NETWORK, "RUN_FOLDER": str(folder), "GJALLARHORN_PROGRAMS": str(programs)}
-    command = subprocess.Popen([TOP / "scripts/run.sh"], env=environ | settings, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+    command = subprocess.Popen(
+        [TOP / "scripts/run.sh"], env=environ | settings, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True
+    )
     house = running.enter_context(command)
     running.callback(house.terminate)
     if not any("A recorded house" in line for line in house.stdout or []):
