@@ -3566,7 +3566,7 @@ alerts:
           # The fault.
           max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role="zfs"}) > <<seconds>>
           # What keeps it firing.
-          or on (job, instance, role, source) (gjallarhorn:term:urgent:source_waits{role="zfs"} > 0)
+          or on (job, instance, role, source) (gjallarhorn:term:urgent:source_waits > 0)
           and on (job, instance, role, source) (gjallarhorn:held{alertname="SourceBlocked",severity="critical"} >= <<for_seconds>> or gjallarhorn:held{alertname="SourceBlocked",severity="critical"} and on (alert_id) (gjallarhorn:alert:open{alertname="SourceBlocked",severity="critical"} and <<fired>>)),
           "alert_id", "/", "job", "instance", "role", "source"
         )
@@ -3585,7 +3585,7 @@ alerts:
           # The fault.
           max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role!="zfs"}) > <<seconds>>
           # What keeps it firing.
-          or on (job, instance, role, source) (gjallarhorn:term:urgent:source_waits{role!="zfs"} > 0)
+          or on (job, instance, role, source) (gjallarhorn:term:urgent:source_waits > 0)
           and on (job, instance, role, source) (gjallarhorn:held{alertname="SourceBlocked",severity="warning"} >= <<for_seconds>> or gjallarhorn:held{alertname="SourceBlocked",severity="warning"} and on (alert_id) (gjallarhorn:alert:open{alertname="SourceBlocked",severity="warning"} and <<fired>>)),
           "alert_id", "/", "job", "instance", "role", "source"
         )

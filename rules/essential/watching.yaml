@@ -60,7 +60,7 @@ groups:
         # The fault.
         max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role="zfs"}) > 60
         # What keeps it firing.
-        or on (job, instance, role, source) (gjallarhorn:term:urgent:source_waits{role="zfs"} > 0)
+        or on (job, instance, role, source) (gjallarhorn:term:urgent:source_waits > 0)
         and on (job, instance, role, source) gjallarhorn:held{alertname="SourceBlocked",severity="critical"} >= 60,
         "alert_id", "/", "job", "instance", "role", "source"
       )
@@ -82,7 +82,7 @@ groups:
         # The fault.
         max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role!="zfs"}) > 60
         # What keeps it firing.
-        or on (job, instance, role, source) (gjallarhorn:term:urgent:source_waits{role!="zfs"} > 0)
+        or on (job, instance, role, source) (gjallarhorn:term:urgent:source_waits > 0)
         and on (job, instance, role, source) gjallarhorn:held{alertname="SourceBlocked",severity="warning"} >= 60,
         "alert_id", "/", "job", "instance", "role", "source"
       )

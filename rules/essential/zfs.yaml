@@ -75,6 +75,9 @@ groups:
   - record: gjallarhorn:term:urgent:open_errors
     expr: zfs_vdev_errors_total and on (job, instance, pool) gjallarhorn:current{alertname=~"Zfs(ErrorsOnMostDisks|DeviceErrors|DiskSlow|SpareFailed)"}
 
+  - record: gjallarhorn:term:urgent:open_disks
+    expr: group by (job, instance, pool, vdev) (zfs_vdev_info{type=~"disk|file",class!~"spare|cache"}) and on (job, instance, pool) gjallarhorn:current{alertname=~"Zfs(ErrorsOnMostDisks|DeviceErrors|DiskSlow|SpareFailed)"}
+
   # ZfsPoolSuspended, from rules/source/essential/zfs.yaml
   - record: gjallarhorn:check
     expr: |-
@@ -270,8 +273,8 @@ groups:
       # The data that shows health.
       or gjallarhorn:current{alertname="ZfsErrorsOnMostDisks"}
       and on (job, instance, pool) (
-        group by (job, instance, pool, vdev) (gjallarhorn:term:urgent:open_vdevs{type=~"disk|file",class!~"spare|cache"}) unless on (job, instance, pool) (
-          group by (job, instance, pool, vdev) (gjallarhorn:term:urgent:open_vdevs{type=~"disk|file",class!~"spare|cache"}) unless on (job, instance, pool, vdev) gjallarhorn:term:urgent:open_errors
+        gjallarhorn:term:urgent:open_disks unless on (job, instance, pool) (
+          gjallarhorn:term:urgent:open_disks unless on (job, instance, pool, vdev) gjallarhorn:term:urgent:open_errors
           or gjallarhorn:term:urgent:open_errors > 0 unless on (job, instance, pool, vdev) gjallarhorn:term:urgent:open_vdevs
         )
       )

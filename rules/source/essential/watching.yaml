@@ -334,7 +334,7 @@ groups:
         roles: [zfs]
         for: 1m
         expr: max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role="zfs"}) > ${seconds}
-        while: ${source_waits}{role="zfs"} > 0
+        while: ${source_waits} > 0
         identity: [job, instance, role, source]
         healthy: ${source_answers}
         removed: ${source_gone}
@@ -366,7 +366,7 @@ groups:
         roles: [smart, pi, node, host, quorum, backup, house]
         for: 1m
         expr: max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role!="zfs"}) > ${seconds}
-        while: ${source_waits}{role!="zfs"} > 0
+        while: ${source_waits} > 0
         identity: [job, instance, role, source]
         healthy: ${source_answers}
         removed: ${source_gone}

@@ -29,11 +29,11 @@ groups:
           zfs_vdev_errors_total{type=~"read|write|checksum"} > 0 or zfs_disk_earlier_errors > 0
         ))
         * on (job, instance, pool, vdev) group_left (disk) ${disks}
-      # Only a pool with an open alert about its disks needs a proof of their health. These rules share the two selections.
+      # Only a pool with an open alert about its disks needs a proof of their health. These rules share these selections.
       of_open_pools: and on (job, instance, pool) gjallarhorn:current{alertname=~"Zfs(ErrorsOnMostDisks|DeviceErrors|DiskSlow|SpareFailed)"}
       open_vdevs: zfs_vdev_info ${of_open_pools}
       open_errors: zfs_vdev_errors_total ${of_open_pools}
-      open_disks: group by (job, instance, pool, vdev) (${open_vdevs}{type=~"disk|file",class!~"spare|cache"})
+      open_disks: ${pool_disks} ${of_open_pools}
       pool_disks: group by (job, instance, pool, vdev) (zfs_vdev_info{type=~"disk|file",class!~"spare|cache"})
       # Of each top-level vdev that was built with some.
       redundancy: |-
@@ -182,7 +182,7 @@ groups:
           unless on (job, instance, pool) time() - zfs_pool_last_scrub_completed_timestamp_seconds < 86400
         )
       most_have_errors: query (printf `ALERTS{%s,alertname="ZfsErrorsOnMostDisks"}` $p)
-    recorded: [percent_full, last_scrub, suspended_at, disk_errors, open_vdevs, open_errors]
+    recorded: [percent_full, last_scrub, suspended_at, disk_errors, open_vdevs, open_errors, open_disks]
     rules:
       - alert: ZfsPoolSuspended
         # Read at each scrape without a lock, so it fires even while every `zpool` command hangs.

@@ -41,7 +41,7 @@ const DEADLINE_SECONDS: u64 = 4;
 
 const MISSED: &str = "Fired in Prometheus within the last day, and never reached the router \
                       (a silence or a route of Alertmanager, or the router was away):";
-const OTHERS: &str = "These other alerts fire, and one of them may be the reason:";
+const OTHERS: &str = "One of these other alerts may be the reason:";
 
 /// What `explain` says without words: which alerts have not rung, and what went wrong lately.
 ///

@@ -278,7 +278,7 @@ fn a_subject_without_an_alert_has_what_is_pending_or_that_nothing_is() {
         (
             "thor",
             1,
-            "other alerts explains:\n  PoolWorn, instance odin, pool tank, severity warning (pending)\n  Plain, ",
+            "may be the reason:\n  PoolWorn, instance odin, pool tank, severity warning (pending)\n  Plain, ",
         ),
     ] {
         let (exit, text) = router.command(&["explain", word]);

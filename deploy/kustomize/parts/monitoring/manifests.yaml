@@ -4914,14 +4914,14 @@ spec:
           gjallarhorn_source_up and on(job,instance,role,source)(gjallarhorn:current{source!=""}or gjallarhorn:held{source!=""})
         record: gjallarhorn:term:urgent:source_results
       - expr: |
-          label_join(max by(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role="zfs"})>60 or on(job,instance,role,source)(gjallarhorn:term:urgent:source_waits{role="zfs"}>0)and on(job,instance,role,source)gjallarhorn:held{alertname="SourceBlocked",severity="critical"}>=60,"alert_id","/","job","instance","role","source")or gjallarhorn:current{alertname="SourceBlocked",severity="critical"}and on(job,instance,role,source)(gjallarhorn:term:urgent:source_waits and on(job,instance,role,source,item)gjallarhorn:term:urgent:source_results)
+          label_join(max by(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role="zfs"})>60 or on(job,instance,role,source)(gjallarhorn:term:urgent:source_waits>0)and on(job,instance,role,source)gjallarhorn:held{alertname="SourceBlocked",severity="critical"}>=60,"alert_id","/","job","instance","role","source")or gjallarhorn:current{alertname="SourceBlocked",severity="critical"}and on(job,instance,role,source)(gjallarhorn:term:urgent:source_waits and on(job,instance,role,source,item)gjallarhorn:term:urgent:source_results)
         labels:
           alert_group: gjallarhorn-watching
           alertname: SourceBlocked
           severity: critical
         record: gjallarhorn:check
       - expr: |
-          label_join(max by(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role!="zfs"})>60 or on(job,instance,role,source)(gjallarhorn:term:urgent:source_waits{role!="zfs"}>0)and on(job,instance,role,source)gjallarhorn:held{alertname="SourceBlocked",severity="warning"}>=60,"alert_id","/","job","instance","role","source")or gjallarhorn:current{alertname="SourceBlocked",severity="warning"}and on(job,instance,role,source)(gjallarhorn:term:urgent:source_waits and on(job,instance,role,source,item)gjallarhorn:term:urgent:source_results)
+          label_join(max by(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role!="zfs"})>60 or on(job,instance,role,source)(gjallarhorn:term:urgent:source_waits>0)and on(job,instance,role,source)gjallarhorn:held{alertname="SourceBlocked",severity="warning"}>=60,"alert_id","/","job","instance","role","source")or gjallarhorn:current{alertname="SourceBlocked",severity="warning"}and on(job,instance,role,source)(gjallarhorn:term:urgent:source_waits and on(job,instance,role,source,item)gjallarhorn:term:urgent:source_results)
         labels:
           alert_group: gjallarhorn-watching
           alertname: SourceBlocked
@@ -4970,6 +4970,9 @@ spec:
       - expr: |
           zfs_vdev_errors_total and on(job,instance,pool)gjallarhorn:current{alertname=~"Zfs(ErrorsOnMostDisks|DeviceErrors|DiskSlow|SpareFailed)"}
         record: gjallarhorn:term:urgent:open_errors
+      - expr: |
+          group by(job,instance,pool,vdev)(zfs_vdev_info{type=~"disk|file",class!~"spare|cache"})and on(job,instance,pool)gjallarhorn:current{alertname=~"Zfs(ErrorsOnMostDisks|DeviceErrors|DiskSlow|SpareFailed)"}
+        record: gjallarhorn:term:urgent:open_disks
       - expr: |
           label_join(zfs_pool_state{state="suspended"}==1,"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsPoolSuspended"}and on(job,instance,pool)(zfs_pool_state{state="suspended"}unless on(job,instance,pool)zfs_pool_state{state!~"online|degraded"}==1)
         labels:
@@ -5027,7 +5030,7 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(count by(job,instance,pool)(gjallarhorn:term:urgent:disk_errors and on(job,instance,pool,vdev)group by(job,instance,pool,vdev)(zfs_vdev_info{type=~"disk|file",class!~"spare|cache"}))>=3>count by(job,instance,pool)(group by(job,instance,pool,vdev)(zfs_vdev_info{type=~"disk|file",class!~"spare|cache"}))/2,"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsErrorsOnMostDisks"}and on(job,instance,pool)(group by(job,instance,pool,vdev)(gjallarhorn:term:urgent:open_vdevs{type=~"disk|file",class!~"spare|cache"})unless on(job,instance,pool)(group by(job,instance,pool,vdev)(gjallarhorn:term:urgent:open_vdevs{type=~"disk|file",class!~"spare|cache"})unless on(job,instance,pool,vdev)gjallarhorn:term:urgent:open_errors or gjallarhorn:term:urgent:open_errors>0 unless on(job,instance,pool,vdev)gjallarhorn:term:urgent:open_vdevs))
+          label_join(count by(job,instance,pool)(gjallarhorn:term:urgent:disk_errors and on(job,instance,pool,vdev)group by(job,instance,pool,vdev)(zfs_vdev_info{type=~"disk|file",class!~"spare|cache"}))>=3>count by(job,instance,pool)(group by(job,instance,pool,vdev)(zfs_vdev_info{type=~"disk|file",class!~"spare|cache"}))/2,"alert_id","/","job","instance","pool")or gjallarhorn:current{alertname="ZfsErrorsOnMostDisks"}and on(job,instance,pool)(gjallarhorn:term:urgent:open_disks unless on(job,instance,pool)(gjallarhorn:term:urgent:open_disks unless on(job,instance,pool,vdev)gjallarhorn:term:urgent:open_errors or gjallarhorn:term:urgent:open_errors>0 unless on(job,instance,pool,vdev)gjallarhorn:term:urgent:open_vdevs))
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsErrorsOnMostDisks

@@ -793,7 +793,7 @@ fn a_message_that_the_journal_lacks_so_far_is_said_to_be_sent() {
 #[test]
 fn words_that_name_nothing_get_the_open_alerts() {
     let mut story = Story::new();
-    assert!(!story.explain("wiki").text.contains("may leave out"));
+    assert!(!story.explain("wiki").text.contains("other alerts may be"));
 
     story.maintain(0, 60);
     for number in 1..=7 {
@@ -801,7 +801,7 @@ fn words_that_name_nothing_get_the_open_alerts() {
     }
     let Explanation { text, is_found } = story.explain("wiki");
     assert!(
-        !is_found && text.contains("These other alerts fire"),
+        !is_found && text.contains("One of these other alerts"),
         "{text}"
     );
     assert_eq!(text.matches(": pool tank is lost\n").count(), 5, "{text}");
