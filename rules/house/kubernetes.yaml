@@ -154,7 +154,9 @@ groups:
           max by (namespace, pod, instance) (label_replace(max by (namespace, pod, node) (kube_pod_info), "instance", "$1", "node", "(.+)"))
           and on (namespace, pod)
           (
-            increase(kube_pod_container_status_restarts_total[15m]) > 0
+            # The kill may come while kube-state-metrics gets a new pod, whose series are new ones.
+            max by (namespace, pod, container) (kube_pod_container_status_restarts_total)
+            > min by (namespace, pod, container) (min_over_time(kube_pod_container_status_restarts_total[15m]))
             and on (namespace, pod, container)
             kube_pod_container_status_last_terminated_reason{reason="OOMKilled"} == 1
           )
@@ -347,7 +349,8 @@ groups:
 
   - record: gjallarhorn:labels
     expr: |-
-      (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-house-kubernetes"}) ^ 0 * time() and on (job, instance) up
+      (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-house-kubernetes"}) ^ 0 * time() - 0.5 and on (job, instance) node_uname_info{instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}
+      or (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-house-kubernetes"}) ^ 0 * time() and on (job, instance) up
       or on (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-house-kubernetes"}) ^ 0 * time() - 86400
     labels:
       alert_group: gjallarhorn-house-kubernetes

@@ -189,6 +189,16 @@ tests:
                 runbook_url: "/runbooks/AppOutOfMemory"
       - {alertname: AppOutOfMemory, eval_time: 1h, exp_alerts: []}
 
+  - name: a container is killed while kube-state-metrics gets a new pod
+    interval: 1m
+    input_series:
+      - {series: 'kube_pod_info{instance="10.1.65.8:8080",namespace="web",pod="db-0",node="odin"}', values: _x6 1x10}
+      - {series: 'kube_pod_container_status_restarts_total{instance="10.1.65.7:8080",namespace="web",pod="db-0",container="app"}', values: 0x4 stale}
+      - {series: 'kube_pod_container_status_restarts_total{instance="10.1.65.8:8080",namespace="web",pod="db-0",container="app"}', values: _x6 1x10}
+      - {series: 'kube_pod_container_status_last_terminated_reason{instance="10.1.65.8:8080",namespace="web",pod="db-0",container="app",reason="OOMKilled"}', values: _x6 1x10}
+    promql_expr_test:
+      - {eval_time: 8m, expr: 'count by (pod) (ALERTS{alertname="AppOutOfMemory"})', exp_samples: [{labels: '{pod="db-0"}', value: 1}]}
+
   - name: a volume is almost full
     interval: 1m
     input_series:
