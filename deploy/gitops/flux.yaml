@@ -1,10 +1,7 @@
 # Gjallarhorn for Flux 2.7 or later. It needs the Secret `discord`: see docs/gitops.md in the sources.
 apiVersion: v1
 kind: Namespace
-metadata:
-  name: gjallarhorn
-  # If this file is deleted or moved by mistake, the router's history and your Secrets stay.
-  annotations: {kustomize.toolkit.fluxcd.io/prune: disabled}
+metadata: {name: gjallarhorn, annotations: {kustomize.toolkit.fluxcd.io/prune: disabled}} # history and Secrets outlast this file
 ---
 apiVersion: source.toolkit.fluxcd.io/v1
 kind: OCIRepository
