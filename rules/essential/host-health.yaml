@@ -486,7 +486,8 @@ groups:
 
   - record: gjallarhorn:labels
     expr: |-
-      (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-house-hosts"}) ^ 0 * time() and on (job, instance) up
+      (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-house-hosts"}) ^ 0 * time() - 0.5 and on (job, instance) node_uname_info{instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}
+      or (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-house-hosts"}) ^ 0 * time() and on (job, instance) up
       or on (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-house-hosts"}) ^ 0 * time() - 86400
     labels:
       alert_group: gjallarhorn-house-hosts

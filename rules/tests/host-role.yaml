@@ -72,6 +72,20 @@ tests:
     promql_expr_test:
       - {eval_time: 12m, expr: 'count by (instance) (count_over_time(ALERTS{alertname="HostDiskFull"}[1h]))', exp_samples: [{labels: '{instance="pi-2"}', value: 1}]}
 
+  - name: the texts have the name of the host too, while both see the fault
+    interval: 1m
+    input_series:
+      - {series: 'up{job="gjallarhorn-exporter",instance="pi-2"}', values: 1x20}
+      - {series: 'host_name_info{job="gjallarhorn-exporter",instance="pi-2",nodename="pi-2"}', values: 1x20}
+      - {series: 'host_filesystem_size_bytes{job="gjallarhorn-exporter",instance="pi-2",device="/dev/sda2",fstype="ext4",mountpoint="/"}', values: 3e10x20}
+      - {series: 'host_filesystem_avail_bytes{job="gjallarhorn-exporter",instance="pi-2",device="/dev/sda2",fstype="ext4",mountpoint="/"}', values: 2e10x9 1e9x10}
+      - {series: 'up{job="node",instance="10.0.0.5:9100"}', values: 1x20}
+      - {series: 'node_uname_info{job="node",instance="10.0.0.5:9100",nodename="pi-2"}', values: 1x20}
+      - {series: 'node_filesystem_size_bytes{job="node",instance="10.0.0.5:9100",device="/dev/sda2",fstype="ext4",mountpoint="/"}', values: 3e10x20}
+      - {series: 'node_filesystem_avail_bytes{job="node",instance="10.0.0.5:9100",device="/dev/sda2",fstype="ext4",mountpoint="/"}', values: 2e10x4 1e9x15}
+    promql_expr_test:
+      - {eval_time: 14m, expr: 'count by (instance) (gjallarhorn:current{alertname="HostDiskFull"})', exp_samples: [{labels: '{instance="pi-2"}', value: 1}]}
+
   - name: a fault that only such a node_exporter sees rings two minutes later
     interval: 1m
     input_series:

@@ -139,9 +139,11 @@ after:
       "alert_state", "fault", "alert_state", ""), "alert_state", "healthy", "alert_state", "open")
 
   # When each fault was seen with which labels. A count of events still finds a target that is gone, so others come first.
+  # Texts name the host by these labels, so a name comes before the address of a node_exporter.
   - record: gjallarhorn:labels
     expr: |-
-      ${fault} ^ 0 * time() and on (job, instance) up
+      ${fault} ^ 0 * time() - 0.5 and on (job, instance) node_uname_info{instance=~"${address}"}
+      or ${fault} ^ 0 * time() and on (job, instance) up
       or on ${alert} ${fault} ^ 0 * time() - 86400
 
   # For how many seconds each fault was seen. Time without data does not count. An alert keeps its first labels.

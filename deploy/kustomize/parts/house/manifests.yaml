@@ -93,7 +93,7 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join((max by(namespace,pod,instance)(label_replace(max by(namespace,pod,node)(kube_pod_info),"instance","$1","node","(.+)"))and on(namespace,pod)(increase(kube_pod_container_status_restarts_total[15m])>0 and on(namespace,pod,container)kube_pod_container_status_last_terminated_reason{reason="OOMKilled"}==1))*on(namespace,pod)group_left(alert_subject)topk by(namespace,pod)(1,label_replace(label_join(kube_pod_info,"alert_subject","/","namespace","pod"),"alert_subject","$1","alert_subject","(.+)-[b-df-hj-np-tv-z2-9]{6,10}-.{5}"))^0,"alert_id","/","namespace","pod")or gjallarhorn:current{alertname="AppOutOfMemory"}and on(namespace,pod)(kube_pod_info and on(namespace,pod)kube_pod_container_status_restarts_total offset 13m and on(namespace,pod)kube_pod_container_status_last_terminated_reason)
+          label_join((max by(namespace,pod,instance)(label_replace(max by(namespace,pod,node)(kube_pod_info),"instance","$1","node","(.+)"))and on(namespace,pod)(max by(namespace,pod,container)(kube_pod_container_status_restarts_total)>min by(namespace,pod,container)(min_over_time(kube_pod_container_status_restarts_total[15m]))and on(namespace,pod,container)kube_pod_container_status_last_terminated_reason{reason="OOMKilled"}==1))*on(namespace,pod)group_left(alert_subject)topk by(namespace,pod)(1,label_replace(label_join(kube_pod_info,"alert_subject","/","namespace","pod"),"alert_subject","$1","alert_subject","(.+)-[b-df-hj-np-tv-z2-9]{6,10}-.{5}"))^0,"alert_id","/","namespace","pod")or gjallarhorn:current{alertname="AppOutOfMemory"}and on(namespace,pod)(kube_pod_info and on(namespace,pod)kube_pod_container_status_restarts_total offset 13m and on(namespace,pod)kube_pod_container_status_last_terminated_reason)
         labels:
           alert_group: gjallarhorn-house-kubernetes
           alertname: AppOutOfMemory
@@ -154,7 +154,7 @@ spec:
         labels: {}
         record: gjallarhorn:alert:observed
       - expr: |
-          (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])and on(alert_group,alertname)gjallarhorn:own{alert_part="gjallarhorn-house-watchers"})^0*time()and on(job,instance)up or on(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])and on(alert_group,alertname)gjallarhorn:own{alert_part="gjallarhorn-house-watchers"})^0*time()-86400
+          (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])and on(alert_group,alertname)gjallarhorn:own{alert_part="gjallarhorn-house-watchers"})^0*time()-0.5 and on(job,instance)node_uname_info{instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}or(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])and on(alert_group,alertname)gjallarhorn:own{alert_part="gjallarhorn-house-watchers"})^0*time()and on(job,instance)up or on(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])and on(alert_group,alertname)gjallarhorn:own{alert_part="gjallarhorn-house-watchers"})^0*time()-86400
         labels: {}
         record: gjallarhorn:labels
       - expr: |

@@ -502,7 +502,7 @@ spec:
         labels: {}
         record: gjallarhorn:alert:observed
       - expr: |
-          (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])and on(alert_group,alertname)gjallarhorn:own{alert_part="gjallarhorn-backup"})^0*time()and on(job,instance)up or on(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])and on(alert_group,alertname)gjallarhorn:own{alert_part="gjallarhorn-backup"})^0*time()-86400
+          (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])and on(alert_group,alertname)gjallarhorn:own{alert_part="gjallarhorn-backup"})^0*time()-0.5 and on(job,instance)node_uname_info{instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}or(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])and on(alert_group,alertname)gjallarhorn:own{alert_part="gjallarhorn-backup"})^0*time()and on(job,instance)up or on(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])and on(alert_group,alertname)gjallarhorn:own{alert_part="gjallarhorn-backup"})^0*time()-86400
         labels: {}
         record: gjallarhorn:labels
       - expr: |
@@ -1966,7 +1966,7 @@ spec:
         labels: {}
         record: gjallarhorn:alert:observed
       - expr: |
-          (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])and on(alert_group,alertname)gjallarhorn:own{alert_part="gjallarhorn-smart"})^0*time()and on(job,instance)up or on(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])and on(alert_group,alertname)gjallarhorn:own{alert_part="gjallarhorn-smart"})^0*time()-86400
+          (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])and on(alert_group,alertname)gjallarhorn:own{alert_part="gjallarhorn-smart"})^0*time()-0.5 and on(job,instance)node_uname_info{instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}or(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])and on(alert_group,alertname)gjallarhorn:own{alert_part="gjallarhorn-smart"})^0*time()and on(job,instance)up or on(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])and on(alert_group,alertname)gjallarhorn:own{alert_part="gjallarhorn-smart"})^0*time()-86400
         labels: {}
         record: gjallarhorn:labels
       - expr: |
@@ -3299,7 +3299,7 @@ spec:
         labels: {}
         record: gjallarhorn:alert:observed
       - expr: |
-          (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])and on(alert_group,alertname)gjallarhorn:own{alert_part="gjallarhorn-watching"})^0*time()and on(job,instance)up or on(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])and on(alert_group,alertname)gjallarhorn:own{alert_part="gjallarhorn-watching"})^0*time()-86400
+          (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])and on(alert_group,alertname)gjallarhorn:own{alert_part="gjallarhorn-watching"})^0*time()-0.5 and on(job,instance)node_uname_info{instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}or(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])and on(alert_group,alertname)gjallarhorn:own{alert_part="gjallarhorn-watching"})^0*time()and on(job,instance)up or on(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])and on(alert_group,alertname)gjallarhorn:own{alert_part="gjallarhorn-watching"})^0*time()-86400
         labels: {}
         record: gjallarhorn:labels
       - expr: |
@@ -5095,7 +5095,7 @@ spec:
           alert_urgent: ""
         record: gjallarhorn:alert:observed
       - expr: |
-          (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])and on(alert_group,alertname)gjallarhorn:own{alert_part="gjallarhorn-zfs-urgent"})^0*time()and on(job,instance)up or on(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])and on(alert_group,alertname)gjallarhorn:own{alert_part="gjallarhorn-zfs-urgent"})^0*time()-86400
+          (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])and on(alert_group,alertname)gjallarhorn:own{alert_part="gjallarhorn-zfs-urgent"})^0*time()-0.5 and on(job,instance)node_uname_info{instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}or(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])and on(alert_group,alertname)gjallarhorn:own{alert_part="gjallarhorn-zfs-urgent"})^0*time()and on(job,instance)up or on(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])and on(alert_group,alertname)gjallarhorn:own{alert_part="gjallarhorn-zfs-urgent"})^0*time()-86400
         labels:
           alert_urgent: ""
         record: gjallarhorn:labels
