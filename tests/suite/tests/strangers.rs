@@ -52,7 +52,7 @@ const EXPORTER: [Row; 14] = [
     ("POST", "/-/reload", "", Status(403)),
 ];
 
-const ROUTER: [Row; 34] = [
+const ROUTER: [Row; 35] = [
     ("GET", "/", "", Status(200)),
     ("GET", "/wall", "", Status(200)),
     ("GET", "/history", "", Status(200)),
@@ -84,6 +84,7 @@ const ROUTER: [Row; 34] = [
     ("POST", "/v1/login", "", Status(401)),
     ("GET", "/v1/status", "", Status(401)),
     ("GET", "/v1/configuration", "", Status(401)),
+    ("GET", "/v1/discord-commands", "", Status(401)),
     ("GET", "/v1/explain", "?what=odin", Status(401)),
     ("POST", "/-/reload", "", Status(401)),
     ("POST", "/v1/alertmanager", "", AnswerWithoutToken),

@@ -1,7 +1,7 @@
 # Gjallarhorn for Flux 2.7 or later. It needs the Secret `discord`: see docs/gitops.md in the sources.
 apiVersion: v1
 kind: Namespace
-metadata: {name: gjallarhorn}
+metadata: {name: gjallarhorn, annotations: {kustomize.toolkit.fluxcd.io/prune: disabled}} # history and Secrets outlast this file
 ---
 apiVersion: source.toolkit.fluxcd.io/v1
 kind: OCIRepository

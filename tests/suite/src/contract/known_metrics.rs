@@ -98,6 +98,8 @@ impl KnownMetrics {
             "alert_state",
             "alert_subject",
             "cluster",
+            // All alerts about sources have it.
+            "source",
         ];
         let labels: BTreeMap<String, Values> = own
             .iter()

@@ -200,7 +200,7 @@ fn by_alert(groups: &Groups) -> Groups {
             alerts.insert(expr.to_owned(), Vec::new());
         } else if let Some((off, _)) = expr
             .strip_prefix("label_replace(0*(")
-            .and_then(|rest| rest.split_once(")+time()"))
+            .and_then(|rest| rest.split_once(r#")+time(),"alert_state","off""#))
         {
             alerts.extend(
                 format!("or{off}")
