@@ -49,6 +49,8 @@ tests:
   - name: a node_exporter that is named by its address dies, and the host role sees the repair
     interval: 1m
     input_series:
+      - {series: 'up{job="gjallarhorn-exporter",instance="pi-2"}', values: 1x60}
+      - {series: 'up{job="node",instance="10.0.0.5:9100"}', values: 1x10 0x50}
       - {series: 'host_name_info{job="gjallarhorn-exporter",instance="pi-2",nodename="pi-2"}', values: 1x60}
       - {series: 'host_filesystem_size_bytes{job="gjallarhorn-exporter",instance="pi-2",device="/dev/sda2",fstype="ext4",mountpoint="/"}', values: 3e10x60}
       - {series: 'host_filesystem_avail_bytes{job="gjallarhorn-exporter",instance="pi-2",device="/dev/sda2",fstype="ext4",mountpoint="/"}', values: 1e9x29 2e10x20}
