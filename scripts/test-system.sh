@@ -61,13 +61,10 @@ step cluster tests/rig/dqlite/build.sh
 step build cargo build --locked --workspace
 export GJALLARHORN_DIST=.state/test/dist
 step packages tests/rig/debian/packages.sh "${CARGO_TARGET_DIR:-target}/debug" "$GJALLARHORN_DIST"
-# This test mostly waits, but even a healthy cluster misses its time limits beside an emulator. Only steps of low priority run meanwhile.
-faults='test(/^quorum::every_fault/)'
-beside checks
-step faults ignored_tests system --test-threads 1 -E "$faults"
-joined checks
 joined images
-step tests ignored_tests system -E "not $faults"
+beside checks
+step tests ignored_tests system
+joined checks
 
 say "" "Time per step:"
 cat .state/test/results >&2
