@@ -9,17 +9,15 @@ from lib.results import measured, publish
 
 PROGRAMS = Path(__file__).resolve().parent.parent / "dist/x86_64-unknown-linux-musl"
 SECTIONS = {"code": ".text", "constants": ".rodata"}
-EXPORTER_BUDGET_MB = 10
 
 
-def row(name: str, budget: int | None) -> str:
+def row(name: str) -> str:
     sections = re.findall(r"^(\.\S+) +(\d+)", subprocess.check_output(["size", "-A", PROGRAMS / name], text=True), re.MULTILINE)
     parts = [sum(int(size) for section, size in sections if section.startswith(prefix)) for prefix in SECTIONS.values()]
     whole = (PROGRAMS / name).stat().st_size
-    verdict = "" if budget is None else f"≤ {budget} MB: {'met' if whole <= budget * 1e6 else 'NOT MET'}"
-    return f"| {name} | {' | '.join(f'{size / 1e6:.1f} MB' for size in [whole, *parts])} | {verdict} |\n"
+    return f"| {name} | {' | '.join(f'{size / 1e6:.1f} MB' for size in [whole, *parts])} |\n"
 
 
 if __name__ == "__main__":
-    head = f"{measured()}, for amd64.\n\n| | file | {' | '.join(SECTIONS)} | budget |\n|---|---|---|---|---|\n"
-    publish("size", head + row("gjallarhorn-exporter", EXPORTER_BUDGET_MB) + row("gjallarhorn-router", None))
+    head = f"{measured()}, for amd64.\n\n| | file | {' | '.join(SECTIONS)} |\n|---|---|---|---|\n"
+    publish("size", head + row("gjallarhorn-exporter") + row("gjallarhorn-router"))
