@@ -11,6 +11,9 @@ targets=("$@")
 zig=$GJALLARHORN_CACHE/zig-0.15.2
 # The programs have no symbols and end at a panic, so nothing reads their unwind tables. Zig links them at a fixed address in any case.
 export RUSTFLAGS="-Cforce-unwind-tables=no -Crelocation-model=static ${RUSTFLAGS:-}"
+# A test that calls this script has these variables from cargo. The build script of ring would see a change, and most crates would be
+# compiled again.
+unset "${!CARGO_PKG_@}" "${!CARGO_MANIFEST_@}"
 
 # Installs cargo-zigbuild and zig in a Python environment in the cache. The file `whole` marks a complete installation.
 tools() {

@@ -33,7 +33,7 @@ fn installed_packages_report_a_weak_power_supply() -> Result<()> {
     for expected in [
         "Raspberry Pi 3 Model B",
         "pi: may read everything",
-        "targets: ['odrerir:19134']",
+        "gjallarhorn-router setup odrerir",
     ] {
         ensure!(
             said.contains(expected),
