@@ -95,7 +95,7 @@ fn installed_packages_report_a_lost_disk_and_survive_crashes_a_reboot_and_an_upg
         "OpenZFS",
         "2 pools (tank, usb)",
         "zfs: may read everything",
-        "gjallarhorn-router setup odin",
+        "sudo apt install smartmontools",
     ] {
         ensure!(
             said.contains(expected),
