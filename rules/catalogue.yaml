@@ -3666,12 +3666,12 @@ alerts:
         or gjallarhorn:current{alertname="SourceStale"}
         and on (job, instance, role, source) (
           (
-            gjallarhorn:term:urgent:source_results == 1
+            gjallarhorn:term:source_results == 1
             or time() - gjallarhorn_source_last_success_timestamp_seconds <= <<seconds>>
           )
           and on (job, instance, role) gjallarhorn_role_expected == 1
           # After a restart of the exporter, every item has to be tried first.
-          unless on (job, instance, role, source) (gjallarhorn:term:urgent:source_waits unless gjallarhorn:term:urgent:source_results)
+          unless on (job, instance, role, source) (gjallarhorn:term:source_waits unless gjallarhorn:term:source_results)
         )
       annotations:
         condition: time() - gjallarhorn_source_last_success_timestamp_seconds > <<seconds>> or gjallarhorn_source_up == 0

@@ -9,15 +9,15 @@ groups:
   rules:
 
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1d]) >= 0
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|Watchdog"}[1d]) >= 0
     labels:
       alert_group: gjallarhorn-watching
       alert_urgent: ''
 
   - record: gjallarhorn:current
     expr: |-
-      0 * (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1d])) or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"})
-      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1d]) and gjallarhorn:alert:open)
+      0 * (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|Watchdog"}[1d])) or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|Watchdog"})
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|Watchdog"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-watching
       alert_state: open
@@ -27,22 +27,22 @@ groups:
     expr: |-
       max without (alert_state, alert_key, alert_subject) (
       topk by (alertname, severity, alert_id) (1, label_replace(
-        label_join(gjallarhorn:current{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} unless on (job, instance) up, "alert_key", "\t", "alert_key", "instance"),
+        label_join(gjallarhorn:current{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|Watchdog"} unless on (job, instance) up, "alert_key", "\t", "alert_key", "instance"),
         "alert_key", "$1$2$3", "alert_key", "(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"
       ))
       * on (job, alert_key) group_left (instance) topk by (job, alert_key) (1, label_replace(
         label_join(up ^ 0 and on (job) gjallarhorn:current, "alert_key", "\t", "pod", "instance"),
         "alert_key", "$1$2$3", "alert_key", "(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"
       ))
-      or on (alertname, severity, alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"})
+      or on (alertname, severity, alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|Watchdog"})
     labels:
       alert_group: gjallarhorn-watching
       alert_urgent: ''
 
   - record: gjallarhorn:last
     expr: |-
-      0 * gjallarhorn:held{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}
-      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1d]) and gjallarhorn:alert:open)
+      0 * gjallarhorn:held{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|Watchdog"}
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|Watchdog"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-watching
       alert_urgent: ''
@@ -97,49 +97,6 @@ groups:
       alertname: SourceBlocked
       severity: warning
 
-  # SourceStale, from rules/source/essential/watching.yaml
-  - record: gjallarhorn:check
-    expr: |-
-      label_join(
-        # The fault.
-        max by (job, instance, role, source) (
-          (
-            time() - gjallarhorn_source_last_success_timestamp_seconds
-            > 300 + 3 * (gjallarhorn_source_interval_seconds or 0 * gjallarhorn_source_last_success_timestamp_seconds)
-          )
-          or
-          (
-            gjallarhorn_source_up == 0
-            unless gjallarhorn_source_last_success_timestamp_seconds
-            unless on (job, instance, role, source, item)
-            gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"} == 1
-            unless on (job, instance, role, source, item) (
-              gjallarhorn_source_state{role="pi",source="tag",state="denied"} == 1
-              and on (job, instance) gjallarhorn_source_up{role="pi",source="gencmd"} == 1
-            )
-          )
-        )
-        and on (job, instance, role) gjallarhorn_role_expected{role!="backup"} == 1
-        unless on (job, instance, role, source) (gjallarhorn_source_up{role="smart",source="disks"} or (gjallarhorn_source_state{role="pi",source=~"firmware|pmic|tag",state="denied"} == 1
-        and on (job, instance) gjallarhorn_source_state{source="gencmd",state="denied"} == 1)),
-        "alert_id", "/", "job", "instance", "role", "source"
-      )
-      # The data that shows health.
-      or gjallarhorn:current{alertname="SourceStale"}
-      and on (job, instance, role, source) (
-        (
-          gjallarhorn:term:urgent:source_results == 1
-          or time() - gjallarhorn_source_last_success_timestamp_seconds <= 300
-        )
-        and on (job, instance, role) gjallarhorn_role_expected == 1
-        # After a restart of the exporter, every item has to be tried first.
-        unless on (job, instance, role, source) (gjallarhorn:term:urgent:source_waits unless gjallarhorn:term:urgent:source_results)
-      )
-    labels:
-      alert_group: gjallarhorn-watching
-      alertname: SourceStale
-      severity: warning
-
   # RulesFailing, from rules/source/essential/watching.yaml
   - record: gjallarhorn:check
     expr: |-
@@ -188,7 +145,7 @@ groups:
 
   - record: gjallarhorn:check
     expr: |-
-      gjallarhorn:current{alertname=~"SourceBlocked|SourceStale"}
+      gjallarhorn:current{alertname=~"SourceBlocked"}
         and on (job, instance) gjallarhorn_build_info
         unless on (job, instance, role, source) (
           gjallarhorn:term:urgent:source_waits
@@ -203,7 +160,7 @@ groups:
       alert_urgent: ''
 
   - record: gjallarhorn:own
-    expr: group by (alert_group, alertname) (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1ms]) or gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"})
+    expr: group by (alert_group, alertname) (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|Watchdog"}[1ms]) or gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|Watchdog"})
     labels:
       alert_group: gjallarhorn-watching
       alert_part: gjallarhorn-watching-urgent
@@ -292,7 +249,7 @@ groups:
     expr: |-
       (
         0 * (gjallarhorn:alert:lasted and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching-urgent"}) + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))
-        or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1d]) and gjallarhorn:alert:lasted
+        or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-watching",alertname=~"RulesFailing|SourceBlocked|Watchdog"}[1d]) and gjallarhorn:alert:lasted
       )
       unless on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
@@ -390,30 +347,6 @@ groups:
       runbook_url: /runbooks/SourceBlocked
       summary: '{{ stripPort $labels.instance }}: reading {{ $labels.role }} {{ $labels.source }} has hung for {{ humanizeDuration $value }}, its alerts may not fire. Check dmesg -T'
 
-  # SourceStale, from rules/source/essential/watching.yaml
-  - alert: SourceStale
-    expr: gjallarhorn:alert:value{alertname="SourceStale"} and gjallarhorn:alert:lasted >= 300
-    labels:
-      alert_group: ''
-      alert_id: ''
-      severity: warning
-    annotations:
-      action: |-
-        {{ if and (eq $labels.source "gencmd") (query (printf `gjallarhorn_source_state{instance=%q,source="gencmd",state="denied"} == 1` $labels.instance)) -}}
-        With the package, run `sudo gjallarhorn-exporter setup`. Otherwise this prints the rule: `gjallarhorn-exporter explain pi`.
-        {{- else }}See the reason: `gjallarhorn-exporter explain {{ $labels.role }}`.{{ end }}
-      condition: time() - gjallarhorn_source_last_success_timestamp_seconds > 300 or gjallarhorn_source_up == 0
-      description: The exporter cannot read {{ $labels.source }}. Old metrics are dropped, and alerts that need them cannot fire.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SourceStale",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
-      over: '{{ stripPort $labels.instance }}: {{ $labels.role }} {{ $labels.source }}, missing data alert cleared'
-      runbook_url: /runbooks/SourceStale
-      summary: |-
-        {{ stripPort $labels.instance }}: {{ if and (eq $labels.source "gencmd") (query (printf `gjallarhorn_source_state{instance=%q,source="gencmd",state="denied"} == 1` $labels.instance)) -}}
-        the exporter may not ask the firmware, throttling is not monitored. Add a udev rule
-        {{- else }}no {{ if ne $labels.role "quorum" }}{{ $labels.role }} {{ end }}{{ $labels.source }} data {{ if gt $value 0.0 }}for {{ humanizeDuration $value }}{{ else }}since the exporter started{{ end }}
-        {{- with query (printf `count by (state) (gjallarhorn_source_state{instance=%q,role=%q,source=%q,state!="ok"} == 1)` $labels.instance $labels.role $labels.source) }} ({{ with . | sortByLabel "state" | first }}{{ .Labels.state }}{{ end }}){{ end -}}
-        . Run gjallarhorn-exporter explain {{ $labels.role }}{{ end }}
-
   # RulesFailing, from rules/source/essential/watching.yaml
   - alert: RulesFailing
     expr: gjallarhorn:alert:value{alertname="RulesFailing"} and gjallarhorn:alert:lasted >= 300
@@ -466,14 +399,14 @@ groups:
   rules:
 
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1d]) >= 0
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|Watchdog"}[1d]) >= 0
     labels:
       alert_group: gjallarhorn-watching
 
   - record: gjallarhorn:current
     expr: |-
-      0 * (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1d])) or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"})
-      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1d]) and gjallarhorn:alert:open)
+      0 * (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|Watchdog"}[1d])) or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|Watchdog"})
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|Watchdog"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-watching
       alert_state: open
@@ -482,21 +415,21 @@ groups:
     expr: |-
       max without (alert_state, alert_key, alert_subject) (
       topk by (alertname, severity, alert_id) (1, label_replace(
-        label_join(gjallarhorn:current{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"} unless on (job, instance) up, "alert_key", "\t", "alert_key", "instance"),
+        label_join(gjallarhorn:current{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|Watchdog"} unless on (job, instance) up, "alert_key", "\t", "alert_key", "instance"),
         "alert_key", "$1$2$3", "alert_key", "(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"
       ))
       * on (job, alert_key) group_left (instance) topk by (job, alert_key) (1, label_replace(
         label_join(up ^ 0 and on (job) gjallarhorn:current, "alert_key", "\t", "pod", "instance"),
         "alert_key", "$1$2$3", "alert_key", "(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"
       ))
-      or on (alertname, severity, alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"})
+      or on (alertname, severity, alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|Watchdog"})
     labels:
       alert_group: gjallarhorn-watching
 
   - record: gjallarhorn:last
     expr: |-
-      0 * gjallarhorn:held{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}
-      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1d]) and gjallarhorn:alert:open)
+      0 * gjallarhorn:held{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|Watchdog"}
+      + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|Watchdog"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-watching
 
@@ -505,6 +438,9 @@ groups:
 
   - record: gjallarhorn:term:source_waits
     expr: gjallarhorn_source_blocked_seconds and on (job, instance, role, source) (gjallarhorn:current{source!=""} or gjallarhorn:held{source!=""})
+
+  - record: gjallarhorn:term:source_results
+    expr: gjallarhorn_source_up and on (job, instance, role, source) (gjallarhorn:current{source!=""} or gjallarhorn:held{source!=""})
 
   # ExporterDown, from rules/source/essential/watching.yaml
   - record: gjallarhorn:check
@@ -666,6 +602,49 @@ groups:
       alertname: HostnameChanged
       severity: warning
 
+  # SourceStale, from rules/source/essential/watching.yaml
+  - record: gjallarhorn:check
+    expr: |-
+      label_join(
+        # The fault.
+        max by (job, instance, role, source) (
+          (
+            time() - gjallarhorn_source_last_success_timestamp_seconds
+            > 300 + 3 * (gjallarhorn_source_interval_seconds or 0 * gjallarhorn_source_last_success_timestamp_seconds)
+          )
+          or
+          (
+            gjallarhorn_source_up == 0
+            unless gjallarhorn_source_last_success_timestamp_seconds
+            unless on (job, instance, role, source, item)
+            gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"} == 1
+            unless on (job, instance, role, source, item) (
+              gjallarhorn_source_state{role="pi",source="tag",state="denied"} == 1
+              and on (job, instance) gjallarhorn_source_up{role="pi",source="gencmd"} == 1
+            )
+          )
+        )
+        and on (job, instance, role) gjallarhorn_role_expected{role!="backup"} == 1
+        unless on (job, instance, role, source) (gjallarhorn_source_up{role="smart",source="disks"} or (gjallarhorn_source_state{role="pi",source=~"firmware|pmic|tag",state="denied"} == 1
+        and on (job, instance) gjallarhorn_source_state{source="gencmd",state="denied"} == 1)),
+        "alert_id", "/", "job", "instance", "role", "source"
+      )
+      # The data that shows health.
+      or gjallarhorn:current{alertname="SourceStale"}
+      and on (job, instance, role, source) (
+        (
+          gjallarhorn:term:source_results == 1
+          or time() - gjallarhorn_source_last_success_timestamp_seconds <= 300
+        )
+        and on (job, instance, role) gjallarhorn_role_expected == 1
+        # After a restart of the exporter, every item has to be tried first.
+        unless on (job, instance, role, source) (gjallarhorn:term:source_waits unless gjallarhorn:term:source_results)
+      )
+    labels:
+      alert_group: gjallarhorn-watching
+      alertname: SourceStale
+      severity: warning
+
   # SourceLost, from rules/source/essential/watching.yaml
   - record: gjallarhorn:check
     expr: |-
@@ -720,7 +699,7 @@ groups:
         and on () up
       or gjallarhorn:current{alertname=~"SeriesLeftOut|ExporterConfigRefused"}
         and on (job, instance) gjallarhorn_build_info
-      or gjallarhorn:current{alertname=~"SourceLost"}
+      or gjallarhorn:current{alertname=~"SourceStale|SourceLost"}
         and on (job, instance) gjallarhorn_build_info
         unless on (job, instance, role, source) (
           gjallarhorn:term:source_waits
@@ -736,7 +715,7 @@ groups:
       alert_state: removed
 
   - record: gjallarhorn:own
-    expr: group by (alert_group, alertname) (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1ms]) or gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"})
+    expr: group by (alert_group, alertname) (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|Watchdog"}[1ms]) or gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|Watchdog"})
     labels:
       alert_group: gjallarhorn-watching
       alert_part: gjallarhorn-watching
@@ -820,7 +799,7 @@ groups:
     expr: |-
       (
         0 * (gjallarhorn:alert:lasted and on (alert_group, alertname) gjallarhorn:own{alert_part="gjallarhorn-watching"}) + on (alertname, severity, alert_id) group_left () max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))
-        or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|SourceStale|Watchdog"}[1d]) and gjallarhorn:alert:lasted
+        or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-watching",alertname!~"RulesFailing|SourceBlocked|Watchdog"}[1d]) and gjallarhorn:alert:lasted
       )
       unless on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
@@ -1005,6 +984,30 @@ groups:
       over: '{{ stripPort $labels.instance }}: changed hostname alert cleared'
       runbook_url: /runbooks/HostnameChanged
       summary: '{{ stripPort $labels.instance }}: a machine called {{ $labels.nodename }} answers at its address now. Check that address'
+
+  # SourceStale, from rules/source/essential/watching.yaml
+  - alert: SourceStale
+    expr: gjallarhorn:alert:value{alertname="SourceStale"} and gjallarhorn:alert:lasted >= 300
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: warning
+    annotations:
+      action: |-
+        {{ if and (eq $labels.source "gencmd") (query (printf `gjallarhorn_source_state{instance=%q,source="gencmd",state="denied"} == 1` $labels.instance)) -}}
+        With the package, run `sudo gjallarhorn-exporter setup`. Otherwise this prints the rule: `gjallarhorn-exporter explain pi`.
+        {{- else }}See the reason: `gjallarhorn-exporter explain {{ $labels.role }}`.{{ end }}
+      condition: time() - gjallarhorn_source_last_success_timestamp_seconds > 300 or gjallarhorn_source_up == 0
+      description: The exporter cannot read {{ $labels.source }}. Old metrics are dropped, and alerts that need them cannot fire.
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SourceStale",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      over: '{{ stripPort $labels.instance }}: {{ $labels.role }} {{ $labels.source }}, missing data alert cleared'
+      runbook_url: /runbooks/SourceStale
+      summary: |-
+        {{ stripPort $labels.instance }}: {{ if and (eq $labels.source "gencmd") (query (printf `gjallarhorn_source_state{instance=%q,source="gencmd",state="denied"} == 1` $labels.instance)) -}}
+        the exporter may not ask the firmware, throttling is not monitored. Add a udev rule
+        {{- else }}no {{ if ne $labels.role "quorum" }}{{ $labels.role }} {{ end }}{{ $labels.source }} data {{ if gt $value 0.0 }}for {{ humanizeDuration $value }}{{ else }}since the exporter started{{ end }}
+        {{- with query (printf `count by (state) (gjallarhorn_source_state{instance=%q,role=%q,source=%q,state!="ok"} == 1)` $labels.instance $labels.role $labels.source) }} ({{ with . | sortByLabel "state" | first }}{{ .Labels.state }}{{ end }}){{ end -}}
+        . Run gjallarhorn-exporter explain {{ $labels.role }}{{ end }}
 
   # SourceLost, from rules/source/essential/watching.yaml
   - alert: SourceLost

@@ -390,7 +390,6 @@ groups:
         # every source. A board or node lacks some by its model, and what it never had is not missed. Nor is the Pi's device
         # for root, /dev/vcio, where /dev/vcio_gencmd can be read. Backups have BackupUnreadable, which names the target,
         # and SmartReadingOld names the disk.
-        urgent: true
         numbers: {seconds: 300, missed_reads: 3}
         settings:
           threshold: seconds
@@ -431,7 +430,8 @@ groups:
         tile: no {role} data
         placeholders: {ROLE: role}
         router:
-          waits_for_cause: [{for: 10m, if: [role="quorum"]}]
+          # UpsSilent waits as long as this alert, in another group.
+          waits_for_cause: [{for: 10m, if: [role="quorum"]}, {for: 1m, if: [role="house", source="ups"]}]
           explains_no_data: 7
           explained_by:
             - {alerts: [ZfsPoolSuspended, ZfsPoolStalled], if: [role="zfs"], same: [instance]}
