@@ -625,8 +625,12 @@ groups:
           )
         )
         and on (job, instance, role) gjallarhorn_role_expected{role!="backup"} == 1
-        unless on (job, instance, role, source) (gjallarhorn_source_up{role="smart",source="disks"} or (gjallarhorn_source_state{role="pi",source=~"firmware|pmic|tag",state="denied"} == 1
-        and on (job, instance) gjallarhorn_source_state{source="gencmd",state="denied"} == 1)),
+        unless on (job, instance, role, source) (
+          gjallarhorn_source_up{role="smart",source="disks"}
+          or gjallarhorn_source_up{role="house",source="ups"} and on (job, instance) house_ups_up == 0
+          or (gjallarhorn_source_state{role="pi",source=~"firmware|pmic|tag",state="denied"} == 1
+          and on (job, instance) gjallarhorn_source_state{source="gencmd",state="denied"} == 1)
+        ),
         "alert_id", "/", "job", "instance", "role", "source"
       )
       # The data that shows health.

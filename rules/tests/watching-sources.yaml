@@ -481,3 +481,14 @@ tests:
               condition: gjallarhorn_config_refused == 1
               runbook_url: /runbooks/ExporterConfigRefused
               nodes: ""
+
+  - name: a UPS that cannot be read is left to UpsSilent, unless the exporter knows no UPS
+    interval: 1m
+    input_series:
+      - {series: 'gjallarhorn_role_expected{job="gjallarhorn-exporter",instance="odin",role="house"}', values: 1x10}
+      - {series: 'gjallarhorn_source_up{job="gjallarhorn-exporter",instance="odin",role="house",source="ups"}', values: 0x10}
+      - {series: 'house_ups_up{job="gjallarhorn-exporter",instance="odin",ups="rack"}', values: 0x10}
+      - {series: 'gjallarhorn_role_expected{job="gjallarhorn-exporter",instance="pi-2",role="house"}', values: 1x10}
+      - {series: 'gjallarhorn_source_up{job="gjallarhorn-exporter",instance="pi-2",role="house",source="ups"}', values: 0x10}
+    promql_expr_test:
+      - {eval_time: 8m, expr: 'count by (instance) (ALERTS{alertname="SourceStale"})', exp_samples: [{labels: '{instance="pi-2"}', value: 1}]}

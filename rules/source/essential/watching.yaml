@@ -389,7 +389,7 @@ groups:
         # Three missed reads and five minutes, or no success at all since the exporter started (then the value is 0). ZFS needs
         # every source. A board or node lacks some by its model, and what it never had is not missed. Nor is the Pi's device
         # for root, /dev/vcio, where /dev/vcio_gencmd can be read. Backups have BackupUnreadable, which names the target,
-        # and SmartReadingOld names the disk.
+        # SmartReadingOld names the disk, and UpsSilent the UPS.
         numbers: {seconds: 300, missed_reads: 3}
         settings:
           threshold: seconds
@@ -415,7 +415,11 @@ groups:
             )
           )
           and on (job, instance, role) gjallarhorn_role_expected{role!="backup"} == 1
-          unless on (job, instance, role, source) (gjallarhorn_source_up{role="smart",source="disks"} or ${behind_gencmd})
+          unless on (job, instance, role, source) (
+            gjallarhorn_source_up{role="smart",source="disks"}
+            or gjallarhorn_source_up{role="house",source="ups"} and on (job, instance) house_ups_up == 0
+            or ${behind_gencmd}
+          )
         condition: time() - gjallarhorn_source_last_success_timestamp_seconds > ${seconds} or gjallarhorn_source_up == 0
         identity: [job, instance, role, source]
         healthy: |-
@@ -430,8 +434,7 @@ groups:
         tile: no {role} data
         placeholders: {ROLE: role}
         router:
-          # UpsSilent waits as long as this alert, in another group.
-          waits_for_cause: [{for: 10m, if: [role="quorum"]}, {for: 1m, if: [role="house", source="ups"]}]
+          waits_for_cause: [{for: 10m, if: [role="quorum"]}]
           explains_no_data: 7
           explained_by:
             - {alerts: [ZfsPoolSuspended, ZfsPoolStalled], if: [role="zfs"], same: [instance]}
