@@ -68,7 +68,11 @@ impl Fault {
             Kind::DiskErrors(device) if device.starts_with("sd") => &[device, "the system disk"],
             Kind::DiskErrors(device) => &[device],
             Kind::Degraded | Kind::NoRedundancy => &["pool tank"],
-            Kind::DiskFull => &["/var/data is 100 % full", "full disk"],
+            Kind::DiskFull => &[
+                "/var/data is 100 % full",
+                "system disk is 97 %",
+                "full disk",
+            ],
             Kind::Off => &["exporter", "hosts are not responding"],
             Kind::Drained => &["drained"],
             Kind::Crashing => &["kubelite", "API server"],
