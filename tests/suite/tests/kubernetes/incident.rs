@@ -78,17 +78,21 @@ pub(super) fn uninstall(node: &Node, commands: &str) -> Result<()> {
     left.map_err(|error| error.context(node.shell(LEFT).unwrap_or_default()))
 }
 
-/// Every container runs as the user nobody, and with a read-only file system.
+/// Every container has a read-only file system. Only the one that reads SMART runs as root.
 fn has_least_rights(node: &Node) -> Result<()> {
     let found = node.shell(
         r#"for pid in $(pgrep '^gjallarhorn'); do
              user=$(awk '$1 == "Uid:" { print $2 }' "/proc/$pid/status")
-             echo "$user $(awk '$5 == "/" { print substr($6, 1, 2) }' "/proc/$pid/mountinfo")"
+             mount=$(awk '$5 == "/" { print substr($6, 1, 2) }' "/proc/$pid/mountinfo")
+             echo "$user $mount $(xargs -0 <"/proc/$pid/cmdline")"
            done"#,
     )?;
+    let is_right = |line: &str| {
+        line.starts_with("65534 ro ") || line.starts_with("0 ro /gjallarhorn-exporter read-smart ")
+    };
     ensure!(
-        found.lines().count() >= 2 && found.lines().all(|line| line == "65534 ro"),
-        "user, file system:\n{found}"
+        found.lines().count() >= 2 && found.lines().all(is_right),
+        "user, file system, command:\n{found}"
     );
     Ok(())
 }

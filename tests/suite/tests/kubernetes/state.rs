@@ -2,7 +2,7 @@
 
 use super::*;
 
-const INSTALL: &str = "helm upgrade --install gjallarhorn deploy/helm/gjallarhorn -n gjallarhorn --create-namespace --wait \
+const INSTALL: &str = "helm upgrade --install gjallarhorn deploy/helm/gjallarhorn -n gjallarhorn --create-namespace --wait --timeout 2m \
     --post-renderer /var/lib/on-machine --set monitoring.enabled=false,backup.enabled=true \
     --set-json 'backup.config.targets.photos.runs={}'";
 const BACK_UP: &str = "kubectl -n gjallarhorn exec deploy/gjallarhorn-backup -- \
@@ -29,7 +29,7 @@ fn replace_pods(node: &Node) -> Result<()> {
 fn a_new_pod_forgets_no_error_of_a_disk_no_pool_and_no_backup() -> Result<()> {
     let node = start_node()?;
     set_pool(&node, "suspended")?;
-    node.shell(INSTALL)?;
+    node.shell(INSTALL).with_context(|| pods(&node))?;
     let records = "sed -n '/troubles:/,+2p' /var/lib/machine/var/lib/gjallarhorn/zfs.yaml | grep .";
     let before = until("the record of a disk", PODS, || node.shell(records).ok())?;
     // The host has booted without the pool `usb`.
