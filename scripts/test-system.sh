@@ -61,8 +61,8 @@ step cluster tests/rig/dqlite/build.sh
 step build cargo build --locked --workspace
 export GJALLARHORN_DIST=.state/test/dist
 step packages tests/rig/debian/packages.sh "${CARGO_TARGET_DIR:-target}/debug" "$GJALLARHORN_DIST"
-joined images
 beside checks
+joined images
 step tests ignored_tests system
 joined checks
 
