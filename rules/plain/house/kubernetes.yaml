@@ -90,9 +90,12 @@ groups:
       max by (namespace, pod, instance) (label_replace(max by (namespace, pod, node) (kube_pod_info), "instance", "$1", "node", "(.+)"))
       and on (namespace, pod)
       (
-        # The kill may come while kube-state-metrics gets a new pod, whose series are new ones.
-        max by (namespace, pod, container) (kube_pod_container_status_restarts_total)
-        > min by (namespace, pod, container) (min_over_time(kube_pod_container_status_restarts_total[15m]))
+        (
+          increase(kube_pod_container_status_restarts_total[15m]) > 0
+          # The kill may come while kube-state-metrics gets a new pod, whose series are new ones.
+          or max by (namespace, pod, container) (kube_pod_container_status_restarts_total)
+          > min by (namespace, pod, container) (min_over_time(kube_pod_container_status_restarts_total[15m]))
+        )
         and on (namespace, pod, container)
         kube_pod_container_status_last_terminated_reason{reason="OOMKilled"} == 1
       )
