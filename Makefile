@@ -15,7 +15,7 @@ demo: ## the same with a real pool in a virtual machine: a disk is pulled and pu
 test: ## the tests that need only Rust and a C compiler
 	@scripts/test.sh
 
-test-system: ## the tests with real Prometheus, OpenZFS, dqlite and the charts; needs root
+test-system: ## the tests with real Prometheus, dqlite and the charts; needs root
 	@scripts/test-system.sh
 
 prove: ## the long tests that protect a release (STEPS=REGEX selects others, LIST=1 only lists them)

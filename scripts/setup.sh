@@ -10,7 +10,8 @@
 #   browser Chromium, and the fonts of a phone
 #   pictures  pngquant, which makes the pictures of the manual small
 #   peers   the lists, and what the tests with real programs need, such as rsync and borg
-#   guest   a virtual machine with a real OpenZFS in it
+#   hosts   a fresh Debian for the hosts of a test, and tools for their file systems
+#   guest   the same, and a virtual machine with a real OpenZFS in it
 #   pi      an emulated Raspberry Pi, and what builds programs for it
 #   dumps   the database servers and archivers whose files the tests cut off
 #   restic  the restic of two Debian releases: unpacked into the cache, never installed
@@ -48,10 +49,11 @@ needs() {
       printf '%s\n' 'openssl openssl' 'unshare util-linux' 'python3 python3' '/usr/share/doc/python3-venv python3-venv' \
         'rsync rsync' 'borg borgbackup' 'dbus-daemon dbus-daemon' 'zstd zstd'
       ;;
-    guest)
+    hosts)
       printf '%s\n' 'mmdebstrap mmdebstrap' '/usr/share/keyrings/debian-archive-keyring.gpg debian-archive-keyring' \
-        'dpkg-scanpackages dpkg-dev' 'mke2fs e2fsprogs' 'mkfs.xfs xfsprogs' 'xz xz-utils' 'zstd zstd' 'qemu-system-x86_64 qemu-system-x86'
+        'dpkg-scanpackages dpkg-dev' 'mke2fs e2fsprogs' 'mkfs.xfs xfsprogs' 'xz xz-utils' 'zstd zstd'
       ;;
+    guest) needs hosts && echo 'qemu-system-x86_64 qemu-system-x86' ;;
     pi)
       printf '%s\n' 'cpio cpio' 'xz xz-utils' '/usr/share/keyrings/debian-archive-keyring.gpg debian-archive-keyring' \
         'qemu-system-aarch64 qemu-system-arm' 'aarch64-linux-gnu-gcc gcc-aarch64-linux-gnu' \

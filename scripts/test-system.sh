@@ -1,11 +1,11 @@
 #!/bin/bash
-# test-system.sh: the tests with real programs and virtual machines. Needs root. All steps run, even after a failure.
+# test-system.sh: the tests with real programs of other projects. Needs root. All steps run, even after a failure.
 # shellcheck source=scripts/lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 export CARGO_TERM_COLOR=never
 # Backtraces would hide the error messages in a long log.
 export RUST_BACKTRACE=0
-scripts/setup.sh root conda build peers dumps restic guest dqlite browser push
+scripts/setup.sh root conda build peers dumps restic hosts dqlite browser push
 rm -rf .state/test
 mkdir -p .state/test
 
@@ -44,8 +44,7 @@ joined() { # FUNCTION
   cat .state/test/"$1".out
 }
 
-images() {
-  step image tests/rig/zfs/build.sh trixie
+hosts() {
   step hosts tests/rig/debian/build.sh trixie
 }
 
@@ -55,14 +54,14 @@ checks() {
   step addresses addresses
 }
 
-beside images
+beside hosts
 step peers unpack_peers
 step cluster tests/rig/dqlite/build.sh
 step build cargo build --locked --workspace
 export GJALLARHORN_DIST=.state/test/dist
 step packages tests/rig/debian/packages.sh "${CARGO_TARGET_DIR:-target}/debug" "$GJALLARHORN_DIST"
 beside checks
-joined images
+joined hosts
 step tests ignored_tests system
 joined checks
 
