@@ -79,13 +79,14 @@ function show(html, isNew) {
   const idle = performance.now() - touched > 180000;
   const open = new Map([...now.querySelectorAll("details")].map(alert => [alert.id, alert.open]));
   const top = idle ? 0 : scrollY, sheetTop = isNew ? 0 : sheet()?.scrollTop ?? 0;
-  if (isNew) openedAt = performance.now();
   now.innerHTML = html;
   keepWordsWhole();
   fit();
   if (!idle) for (const alert of now.querySelectorAll("details")) alert.open = open.get(alert.id) ?? alert.open;
   scrollTo(0, top);
   sheet()?.scrollTo(0, sheetTop);
+  // The second half of a double tap waits for the layout, which can be slow on a Raspberry Pi.
+  if (isNew) openedAt = performance.now();
 }
 
 // `isNew`: a tap has opened a tile.

@@ -22,7 +22,9 @@ class Screen(Browser):
 
     def until(self, expression: str) -> None:
         print("waiting for", expression, flush=True)
+        deadline = time.monotonic() + 60
         while not self.value(f"Boolean({expression})"):
+            assert time.monotonic() < deadline, self.value("JSON.stringify({tile, openedAt, touched, now: performance.now()})")
             time.sleep(0.05)
 
     def texts(self, selector: str) -> list[str]:
@@ -94,7 +96,8 @@ def wall(screen: Screen) -> None:
             screen.until("document.querySelector('aside .facts')")
             screen.tap("aside header .tap")
 
-        # The second half of a double tap comes as soon as the sheet is there.
+        # The second half of a double tap comes as soon as the sheet is there. A Raspberry Pi may need a long time to lay it out.
+        screen.value("{ const own = fit; fit = () => { for (const end = Date.now() + 600; Date.now() < end; ); (fit = own)(); }; }")
         screen.value("new MutationObserver((_, own) => sheet() && (own.disconnect(), sheet().click())).observe(now, {childList: true})")
         screen.open_sheet(".pools .tile:not(.ok)")
         screen.keep("pool")
