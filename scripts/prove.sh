@@ -239,7 +239,7 @@ step 'missing data and restarts' tests 'test(/^(gaps|restarts)::/) - test(/^rest
 step 'mistakes in the files of both programs' tests 'test(/^mistakes::/)' AT_ONCE=3
 needs=GJALLARHORN_DISCORD_OPENAPI step 'the fake Discord beside its description and discord.py' tests 'test(/^discord_commands::judges::/)'
 step 'the cures of alerts' tests 'test(/^cures::/)' AT_ONCE=2
-step 'the backups of the manual, repairs and real dumps' tests 'test(/^backup::(jobs|repair)::/) | test(/::real_dumps::/)' AT_ONCE=3
+step 'the backups of the manual, repairs and real dumps' tests 'test(/^(backup::(jobs|repair|rsync)|advice::own_jobs)::/) | test(/::real_dumps::/)' AT_ONCE=3
 step 'two routers and 50 faults' tests 'test(/^two_routers::faults::/)'
 step 'the rules with Prometheus of Debian unstable' env GJALLARHORN_PEERS=newest tests/rig/peers/peer.sh promtool test rules rules/tests/*.yaml
 step 'a quiet fortnight' tests 'test(/^fortnight::nothing_rings/)' GJALLARHORN_DAYS=14

@@ -32,38 +32,31 @@ addresses() {
   tools=$(tests/rig/peers/manifests.sh) && "$tools/python/bin/python" scripts/addresses_test.py
 }
 
-# Runs steps while others run, with the lowest priority. `joined` waits for them and shows their output.
+# Runs a step while others run, with the lowest priority. `joined` waits for it and shows its output.
 declare -A running
-beside() { # FUNCTION
-  { renice --priority 19 --pid $BASHPID >/dev/null && "$1"; } >.state/test/"$1".out 2>&1 &
+beside() { # NAME COMMAND...
+  { renice --priority 19 --pid $BASHPID >/dev/null && step "$@"; } >.state/test/"$1".out 2>&1 &
   running[$1]=$!
 }
 
-joined() { # FUNCTION
-  wait "${running[$1]}" || fail "the steps of $1 ended early: $(tail -n 3 .state/test/"$1".out)"
+joined() { # NAME
+  wait "${running[$1]}" || fail "the step $1 ended early: $(tail -n 3 .state/test/"$1".out)"
   cat .state/test/"$1".out
 }
 
-hosts() {
-  step hosts tests/rig/debian/build.sh trixie
-}
-
-checks() {
-  step charts charts
-  step rules rules
-  step addresses addresses
-}
-
-beside hosts
+beside rules rules
+beside hosts tests/rig/debian/build.sh trixie
 step peers unpack_peers
 step cluster tests/rig/dqlite/build.sh
 step build cargo build --locked --workspace
 export GJALLARHORN_DIST=.state/test/dist
 step packages tests/rig/debian/packages.sh "${CARGO_TARGET_DIR:-target}/debug" "$GJALLARHORN_DIST"
-beside checks
+beside charts charts
 joined hosts
 step tests ignored_tests system
-joined checks
+step addresses addresses
+joined charts
+joined rules
 
 say "" "Time per step:"
 cat .state/test/results >&2

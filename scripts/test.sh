@@ -12,7 +12,7 @@ tests=(cargo test --locked --workspace --no-fail-fast)
 
 "${tests[@]}" --no-run
 # Cargo runs one test program after the other, and many tests spend most of their time waiting. So four groups run in parallel.
-"${tests[@]}" --test 'm*' >"$output/suite" 2>&1 &
+RUST_TEST_THREADS=$((2 * RUST_TEST_THREADS)) "${tests[@]}" --test 'm*' >"$output/suite" 2>&1 &
 suite=$!
 "${tests[@]}" --test 'e*' >"$output/engine" 2>&1 &
 engine=$!
