@@ -256,7 +256,13 @@ groups:
         "alert_id", "/", "job", "instance", "target"
       )
       # The data that shows health.
-      or gjallarhorn:current{alertname="BackupDamaged"}
+      or (
+        label_replace((
+          gjallarhorn:current{alertname="BackupDamaged"}
+          and on (job, instance, target) (backup_damaged and on (job, instance, target) backup_target_info{kind="restic"})
+        ), "alert_state", "unproven", "", "")
+        or on (alert_id) gjallarhorn:current{alertname="BackupDamaged"}
+      )
       and on (job, instance, target) (
         backup_damaged
         or backup_unreadable_snapshots unless on (job, instance, target) backup_read_back_state
@@ -833,7 +839,7 @@ groups:
       action: |-
         See what is damaged on {{ stripPort $labels.instance }}: `gjallarhorn-exporter explain backup`.
         {{- with query (printf `backup_part_damaged{instance=%q,target=%q}` $labels.instance $labels.target) | sortByLabel "part" }} Confirm it with a restore before you change anything. Claims:{{ range . }} {{ .Labels.part | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }}{{ end }}
-        {{- else }} Confirm it before you change anything: `restic check --read-data`.{{ end }}
+        {{- else }} Confirm it before you change anything: `restic -r REPOSITORY check --read-data`.{{ end }}
       condition: backup_unreadable_snapshots > 0 or backup_damaged == 1
       description: Where some files are damaged, others may be. New backups can depend on them too.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupDamaged",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'

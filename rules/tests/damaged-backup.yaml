@@ -19,7 +19,7 @@ tests:
               subjects: ""
               summary: "photos: 1 snapshot cannot be read, the disk may be failing. Run restic check"
               over: "photos: damaged repository alert cleared"
-              action: "See what is damaged on odin: `gjallarhorn-exporter explain backup`. Confirm it before you change anything: `restic check --read-data`."
+              action: "See what is damaged on odin: `gjallarhorn-exporter explain backup`. Confirm it before you change anything: `restic -r REPOSITORY check --read-data`."
               description: "Where some files are damaged, others may be. New backups can depend on them too."
               condition: 'backup_unreadable_snapshots > 0 or backup_damaged == 1'
               runbook_url: /runbooks/BackupDamaged
@@ -42,7 +42,7 @@ tests:
               subjects: ""
               summary: "photos: repository is DAMAGED, some files cannot be restored. Run restic check"
               over: "photos: damaged repository alert cleared"
-              action: "See what is damaged on odin: `gjallarhorn-exporter explain backup`. Confirm it before you change anything: `restic check --read-data`."
+              action: "See what is damaged on odin: `gjallarhorn-exporter explain backup`. Confirm it before you change anything: `restic -r REPOSITORY check --read-data`."
               description: "Where some files are damaged, others may be. New backups can depend on them too."
               condition: 'backup_unreadable_snapshots > 0 or backup_damaged == 1'
               runbook_url: /runbooks/BackupDamaged

@@ -87,3 +87,17 @@ tests:
       - expr: group by (alert_state) (count_over_time(gjallarhorn:alert:state{alertname="EccCorrected",alert_state!~"fault|no_data|clearing"}[27h]))
         eval_time: 26h30m
         exp_samples: [{labels: '{alert_state="unproven"}', value: 1}]
+
+  - name: whole newest snapshots of restic do not prove the older ones, but Velero's verification reads all backups
+    interval: 2m
+    input_series:
+      - {series: 'backup_damaged{job="gjallarhorn-exporter",instance="odin",target="photos"}', values: 1x20 0x10}
+      - {series: 'backup_target_info{job="gjallarhorn-exporter",instance="odin",target="photos",kind="restic"}', values: 1x31}
+      - {series: 'backup_damaged{job="gjallarhorn-exporter",instance="odin",target="cluster"}', values: 1x20 0x10}
+      - {series: 'backup_target_info{job="gjallarhorn-exporter",instance="odin",target="cluster",kind="velero"}', values: 1x31}
+    promql_expr_test:
+      - expr: group by (target, alert_state) (last_over_time(gjallarhorn:alert:state{alertname="BackupDamaged",alert_state!~"fault|no_data"}[1h]))
+        eval_time: 1h
+        exp_samples:
+          - {labels: '{target="photos",alert_state="unproven"}', value: 1}
+          - {labels: '{target="cluster",alert_state="healthy"}', value: 1}

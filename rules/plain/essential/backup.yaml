@@ -184,7 +184,7 @@ groups:
       action: |-
         See what is damaged on {{ stripPort $labels.instance }}: `gjallarhorn-exporter explain backup`.
         {{- with query (printf `backup_part_damaged{instance=%q,target=%q}` $labels.instance $labels.target) | sortByLabel "part" }} Confirm it with a restore before you change anything. Claims:{{ range . }} {{ .Labels.part | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'" }}{{ end }}
-        {{- else }} Confirm it before you change anything: `restic check --read-data`.{{ end }}
+        {{- else }} Confirm it before you change anything: `restic -r REPOSITORY check --read-data`.{{ end }}
       description: Where some files are damaged, others may be. New backups can depend on them too.
       over: '{{ $labels.target }}: damaged repository alert cleared'
       runbook_url: /runbooks/BackupDamaged

@@ -407,6 +407,10 @@ groups:
         healthy: |-
           backup_damaged
           or backup_unreadable_snapshots unless on (job, instance, target) backup_read_back_state
+        # Of restic, only the newest snapshots are read back. Older ones may still need what was lost.
+        unproven:
+          when: backup_damaged and on (job, instance, target) backup_target_info{kind="restic"}
+          why: older snapshots are not proven
         removed: |-
           ${target_gone}
           or ${open} and on (job, instance, target) (backup_read_back_state{state!~"waiting|failed"} or backup_target_info{method="file-time"})
@@ -425,7 +429,7 @@ groups:
           action: >-
             See what is damaged on {{ stripPort $labels.instance }}: `gjallarhorn-exporter explain backup`.
             {{- with ${damaged_claims} }} Confirm it with a restore before you change anything. Claims:{{ range . }} {{ .Labels.part | ${quote} }}{{ end }}
-            {{- else }} Confirm it before you change anything: `restic check --read-data`.{{ end }}
+            {{- else }} Confirm it before you change anything: `restic -r REPOSITORY check --read-data`.{{ end }}
           description: >-
             Where some files are damaged, others may be. New backups can depend on them too.
           runbook_url: /runbooks/BackupDamaged

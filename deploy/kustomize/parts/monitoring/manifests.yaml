@@ -234,7 +234,7 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |
-          label_join(backup_unreadable_snapshots>0 or 0*(backup_damaged==1),"alert_id","/","job","instance","target")or gjallarhorn:current{alertname="BackupDamaged"}and on(job,instance,target)(backup_damaged or backup_unreadable_snapshots unless on(job,instance,target)backup_read_back_state)
+          label_join(backup_unreadable_snapshots>0 or 0*(backup_damaged==1),"alert_id","/","job","instance","target")or(label_replace((gjallarhorn:current{alertname="BackupDamaged"}and on(job,instance,target)(backup_damaged and on(job,instance,target)backup_target_info{kind="restic"})),"alert_state","unproven","","")or on(alert_id)gjallarhorn:current{alertname="BackupDamaged"})and on(job,instance,target)(backup_damaged or backup_unreadable_snapshots unless on(job,instance,target)backup_read_back_state)
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupDamaged
@@ -843,7 +843,7 @@ spec:
         annotations:
           action: |-
             See what is damaged on {{stripPort $labels.instance}}: `curl localhost:19134/explain/backup`.{{with
-            query (printf `backup_part_damaged{instance=%q,target=%q}` $labels.instance $labels.target)|sortByLabel "part"}} Confirm it with a restore before you change anything. Claims:{{range .}} {{.Labels.part | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}{{end}}{{else}} Confirm it before you change anything: `restic check --read-data`.{{end}}
+            query (printf `backup_part_damaged{instance=%q,target=%q}` $labels.instance $labels.target)|sortByLabel "part"}} Confirm it with a restore before you change anything. Claims:{{range .}} {{.Labels.part | reReplaceAll "(?s)^(-.*|.*([^ -_a-~\\pL]| {2}).*)?$" "NAME"|reReplaceAll "'" "'\\''"|reReplaceAll ".*[^\\w@:./-].*" "'$0'"}}{{end}}{{else}} Confirm it before you change anything: `restic -r REPOSITORY check --read-data`.{{end}}
           condition: backup_unreadable_snapshots > 0 or backup_damaged == 1
           description: Where some files are damaged, others may be. New backups can depend
             on them too.

@@ -375,6 +375,8 @@ const WINDOWS: [(&str, &str); 6] = [
 /// The limit of ZfsScrubOverdue, and one that no test reaches. The recorded pools get older every
 /// day, and only the alert's hour of waiting keeps it out of a test.
 const SCRUB_AGE: (&str, &str) = (")) / 86400) >= 35\n", ")) / 86400) >= 35000\n");
+/// The wait before an alert ends without proof of a repair, and its short form.
+const UNPROVEN: (&str, &str) = ("\"unproven\"} offset 5m", "\"unproven\"} offset 10s");
 /// What a generated check has between its two parts.
 const HEALTH: &str = "# The data that shows health.";
 
@@ -412,6 +414,7 @@ fn hastened(rule: &str, pace: Pace) -> String {
         }
     }
     text.replace(SCRUB_AGE.0, SCRUB_AGE.1)
+        .replace(UNPROVEN.0, UNPROVEN.1)
 }
 
 fn configuration(

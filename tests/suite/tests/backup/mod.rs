@@ -287,7 +287,7 @@ fn a_repository_without_its_packs_rings_until_it_is_repaired_as_its_runbook_says
 
     photos.repair()?;
     world.phone("its end", |message| {
-        message.id == damaged.id && message.content().starts_with('✅')
+        message.id == damaged.id && message.content().starts_with('⚪')
     })?;
     photos.restore()
 }
