@@ -152,7 +152,9 @@ fn the_data_errors_of_a_suspended_pool_ring_only_if_they_stay() -> Result<()> {
     host.recording.begin_step();
     host.stays(6)?;
     let (steps, shown) = host.steps()?;
-    let rang = Vec::from_iter(steps.iter().map(|step| rings(step, "damaged files")));
+    let rang = Vec::from_iter(steps.iter().map(|step| rings(step, "lists errors")));
     ensure!(rang == [0, 1], "{shown}");
+    // Only a scrub can show that files are damaged.
+    ensure!(!shown.contains("damaged files"), "{shown}");
     Ok(())
 }
