@@ -210,6 +210,7 @@ operator="$node GJALLARHORN_PROMETHEUS_OPERATOR"
 needs=./.git release_step 'upgrades from the running releases' upgrades
 needs=./.git step 'cargo install' cargo_install
 release_step 'an offline disk and a suspended pool on OpenZFS 2.3' tests 'test(/^guest::(the_notification_for_an_offline|a_suspended_pool)/)'
+release_step 'a short seed of ordinary life on a cluster' tests 'test(=ordinary_life::cluster::a_short_seed)'
 release_step 'packages' packages
 needs='dist/*_amd64.deb' release_step 'the packages on Debian 13' tests 'test(/^guest::install::/)' GJALLARHORN_GUEST=trixie
 needs='dist/*_amd64.deb' step 'the packages on Debian 12' tests 'test(/^guest::install::/)' GJALLARHORN_GUEST=bookworm
@@ -239,7 +240,7 @@ step 'missing data and restarts' tests 'test(/^(gaps|restarts)::/) - test(/^rest
 step 'mistakes in the files of both programs' tests 'test(/^mistakes::/)' AT_ONCE=3
 needs=GJALLARHORN_DISCORD_OPENAPI step 'the fake Discord beside its description and discord.py' tests 'test(/^discord_commands::judges::/)'
 step 'the cures of alerts' tests 'test(/^cures::/)' AT_ONCE=2
-step 'the backups of the manual, repairs and real dumps' tests 'test(/^(backup::(jobs|repair|rsync)|advice::own_jobs)::/) | test(/::real_dumps::/)' AT_ONCE=3
+step 'the backups of the manual, repairs and real dumps' tests 'test(/^backup::((jobs|repair|rsync)::|a_repository_without)/) | test(/::real_dumps::/)' AT_ONCE=3
 step 'two routers and 50 faults' tests 'test(/^two_routers::faults::/)'
 step 'the rules with Prometheus of Debian unstable' env GJALLARHORN_PEERS=newest tests/rig/peers/peer.sh promtool test rules rules/tests/*.yaml
 step 'a quiet fortnight' tests 'test(/^fortnight::nothing_rings/)' GJALLARHORN_DAYS=14
