@@ -210,7 +210,7 @@ operator="$node GJALLARHORN_PROMETHEUS_OPERATOR"
 needs=./.git release_step 'upgrades from the running releases' upgrades
 needs=./.git step 'cargo install' cargo_install
 release_step 'an offline disk and a suspended pool on OpenZFS 2.3' tests 'test(/^guest::(the_notification_for_an_offline|a_suspended_pool)/)'
-release_step 'a short seed of ordinary life on a cluster' tests 'test(=ordinary_life::cluster::a_short_seed)'
+step 'a short seed of ordinary life on a cluster' tests 'test(=ordinary_life::cluster::a_short_seed)'
 release_step 'packages' packages
 needs='dist/*_amd64.deb' release_step 'the packages on Debian 13' tests 'test(/^guest::install::/)' GJALLARHORN_GUEST=trixie
 needs='dist/*_amd64.deb' step 'the packages on Debian 12' tests 'test(/^guest::install::/)' GJALLARHORN_GUEST=bookworm
