@@ -130,7 +130,8 @@ impl Router {
     /// When it cannot be built or does not answer; its log is in the error.
     pub fn start(&mut self) -> Result<()> {
         let mut running = self.program("serve")?.start()?;
-        running.wait_for_http(&self.url("/-/healthy"), 200, DEFAULT_TIMEOUT)?;
+        // On a busy machine, a debug build needs more than a minute to replay a full journal.
+        running.wait_for_http(&self.url("/-/healthy"), 200, 5 * DEFAULT_TIMEOUT)?;
         self.running = Some(running);
         Ok(())
     }
