@@ -35,6 +35,24 @@ fn an_alert_whose_state_a_boot_wipes_ends_without_a_recovery() -> Result<()> {
     })
 }
 
+#[test]
+#[ignore = "needs promtool and Helm"]
+fn a_restic_repository_whose_newest_snapshots_read_back_ends_without_a_recovery() -> Result<()> {
+    const CASE: &str = r#"BackupDamaged warning
+        gjallarhorn_build_info 1 1
+        backup_target_info{target="photos",kind="restic"} 1 1
+        backup_damaged{target="photos"} 1 0"#;
+    let case = cases::parse(CASE)?.pop().context("no case")?;
+    let default = Rules::of(&case, &groups_in(&checkout())?)?;
+
+    ends_without_a_recovery(&case, &default, &default)?;
+    for groups in super::forms::joined_groups()? {
+        ends_without_a_recovery(&case, &default, &Rules::of(&case, &groups)?)
+            .context("in joined groups")?;
+    }
+    Ok(())
+}
+
 fn ends_without_a_recovery(case: &Case, default: &Rules, rules: &Rules) -> Result<()> {
     let mut course = Course::until_it_fires(case, default, INTERVALS);
     course.without(Column::Fault, 2 * MINUTE, case.metrics());
