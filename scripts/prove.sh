@@ -239,6 +239,7 @@ needs=GJALLARHORN_STACK step "sick nodes beside the rules of MicroK8s' addon" te
 step 'missing data and restarts' tests 'test(/^(gaps|restarts)::/) - test(/^restarts::upgrade::/)' AT_ONCE=2
 step 'mistakes in the files of both programs' tests 'test(/^mistakes::/)' AT_ONCE=3
 needs=GJALLARHORN_DISCORD_OPENAPI step 'the fake Discord beside its description and discord.py' tests 'test(/^discord_commands::judges::/)'
+step 'a lost disk, told by the commands in Discord' tests 'test(/^discord_commands::story::/)'
 step 'the cures of alerts' tests 'test(/^cures::/)' AT_ONCE=2
 step 'the backups of the manual, repairs and real dumps' tests 'test(/^backup::((jobs|repair|rsync)::|a_repository_without)/) | test(/::real_dumps::/)' AT_ONCE=3
 step 'two routers and 50 faults' tests 'test(/^two_routers::faults::/)'

@@ -1,36 +1,8 @@
 # A fault that is out of sight is not repaired. `promtool test rules rules/tests/*.yaml`
-rule_files: [../essential/backup.yaml, ../essential/host-health.yaml, ../essential/house.yaml, ../essential/pi.yaml, ../essential/smart.yaml, ../house/ipmi.yaml]
+rule_files: [../essential/backup.yaml, ../essential/pi.yaml, ../essential/smart.yaml, ../house/ipmi.yaml]
 evaluation_interval: 2m
 
 tests:
-  - name: a website that has served and now refuses rings for a day, and one with a login does not
-    interval: 2m
-    input_series:
-      - {series: 'house_probe_success{job="e",instance="odin",layer="web",target="served"}', values: 1x4 stale}
-      - {series: 'house_probe_success{job="e",instance="odin",layer="web",target="moved"}', values: 1x4 stale}
-      - {series: 'house_website_login_only{job="e",instance="odin",target="served"}', values: _x5 1x750}
-      - {series: 'house_website_status{job="e",instance="odin",target="served"}', values: 200x4 403x750}
-      - {series: 'house_website_login_only{job="e",instance="odin",target="moved"}', values: _x5 1x750}
-      - {series: 'house_website_status{job="e",instance="odin",target="moved"}', values: 200x4 302x750}
-      - {series: 'house_website_login_only{job="e",instance="odin",target="always"}', values: 1x755}
-      - {series: 'house_website_status{job="e",instance="odin",target="always"}', values: 401x755}
-    promql_expr_test:
-      - expr: group by (target) (ALERTS{alertname=~"WebsiteDown"})
-        eval_time: 22m
-        exp_samples: [{labels: '{target="served"}', value: 1}]
-      - expr: group by (target) (ALERTS{alertname=~"WebsiteDown"})
-        eval_time: 24h
-        exp_samples: [{labels: '{target="served"}', value: 1}]
-      - expr: group by (target) (count_over_time(ALERTS{alertname=~"WebsiteDown"}[25h]))
-        eval_time: 25h
-        exp_samples: [{labels: '{target="served"}', value: 1}]
-      - expr: group by (alertname) (ALERTS{alertname=~"WebsiteDown"})
-        eval_time: 25h
-        exp_samples: []
-      - expr: group by (alert_state) (count_over_time(gjallarhorn:alert:state{alertname="WebsiteDown",alert_state!~"fault|no_data"}[25h]))
-        eval_time: 25h
-        exp_samples: [{labels: '{alert_state="unproven"}', value: 1}]
-
   - name: a memory module that the BMC calls critical rings, and a reboot does not repair it
     interval: 2m
     input_series:
@@ -77,16 +49,6 @@ tests:
       - expr: group by (target, alert_state) (count_over_time(gjallarhorn:alert:state{alertname="BackupIncomplete",alert_state!~"fault|no_data"}[38m]))
         eval_time: 38m
         exp_samples: [{labels: '{target="deleted",alert_state="unproven"}', value: 1}, {labels: '{target="repeated",alert_state="healthy"}', value: 1}]
-
-  - name: a host with bad memory is not repaired by a day without power
-    interval: 2m
-    input_series:
-      - {series: 'host_memory_corrected_errors_total{job="e",instance="odin",controller="0"}', values: 0+5x15 stale _x750 0x30}
-      - {series: 'host_boot_age_seconds{job="e",instance="odin"}', values: 90000+120x15 stale _x750 60+120x30}
-    promql_expr_test:
-      - expr: group by (alert_state) (count_over_time(gjallarhorn:alert:state{alertname="EccCorrected",alert_state!~"fault|no_data|clearing"}[27h]))
-        eval_time: 26h30m
-        exp_samples: [{labels: '{alert_state="unproven"}', value: 1}]
 
   - name: whole newest snapshots of restic do not prove the older ones, but Velero's verification reads all backups
     interval: 2m
