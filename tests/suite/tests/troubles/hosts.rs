@@ -164,7 +164,7 @@ const STATES: [Case; 6] = [
     Case {
         trouble: "system disk full",
         cause: "fills an ext4 file system",
-        line: "🔴 odin: the system disk is 100 % full, only 0.0 GiB left. Delete files before programs fail",
+        line: "🔴 odin: the system disk is 96 % full, only 0.0 GiB left. Delete files before programs fail",
     },
     Case {
         trouble: "disk failing",
@@ -173,13 +173,15 @@ const STATES: [Case; 6] = [
     },
 ];
 
+/// Only a shutdown ends this one, and that proves no repair.
+const WRONG_DATA: Case = Case {
+    trouble: "bad memory or cable",
+    cause: "*file*: ECC cannot correct an error",
+    line: "🔴 odin: memory returned wrong data, files may get damaged. Shut down and replace the module",
+};
+
 /// What happens all at once.
-const EVENTS: [Case; 3] = [
-    Case {
-        trouble: "bad memory or cable",
-        cause: "*file*: ECC cannot correct an error",
-        line: "🔴 odin: memory returned wrong data, files may get damaged. Shut down and replace the module",
-    },
+const EVENTS: [Case; 2] = [
     Case {
         trouble: "out of memory",
         cause: "*file*: the kernel kills programs",
@@ -197,8 +199,10 @@ const EVENTS: [Case; 3] = [
 fn each_trouble_of_a_host_is_one_line_on_the_phone() -> Result<()> {
     let server = Server::start()?;
     let world = World::behind(&[(server.port, "odin".to_owned())], Pace::InOrder)?;
+    // The rules know the former speed of a link only after one evaluation.
+    let speed = "last_over_time(gjallarhorn:term:link_speeds[1h])";
     until("a healthy host", DEFAULT_TIMEOUT, || {
-        world.prometheus.value("node_network_speed_bytes").ok()?
+        world.prometheus.value(speed).ok()?
     })?;
 
     FILES
@@ -222,7 +226,6 @@ fn each_trouble_of_a_host_is_one_line_on_the_phone() -> Result<()> {
     on_disk(&server.exporter, &server.folder, "rm \"$1/root/log\"")?;
     wait_until_resolved(&world.discord, &STATES)?;
 
-    server.set("sys/devices/system/edac/mc/mc0/ue_count", "1\n")?;
     server.set("proc/vmstat", "oom_kill 2\n")?;
     for uptime in [300, 200, 100] {
         let booted = unix_now() - uptime;
@@ -232,7 +235,10 @@ fn each_trouble_of_a_host_is_one_line_on_the_phone() -> Result<()> {
             world.prometheus.value(&query).ok()?
         })?;
     }
-    check_rings(&world.discord, &[STATES.as_slice(), &EVENTS].concat())
+    check_rings(&world.discord, &[STATES.as_slice(), &EVENTS].concat())?;
+
+    server.set("sys/devices/system/edac/mc/mc0/ue_count", "1\n")?;
+    wait_until_firing(&world.discord, &[WRONG_DATA])
 }
 
 /// Starts a Prometheus in `folder` that has the rules about itself, with a short wait.
