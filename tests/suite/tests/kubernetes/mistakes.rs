@@ -10,7 +10,7 @@ const COMMIT: &str = "helm upgrade gjallarhorn deploy/helm/gjallarhorn -n gjalla
 const DISCORD: &str = "--set discordSecret=discord";
 /// RouterDown waits for five minutes.
 const RING: Duration = Duration::from_secs(900);
-const ROUTER_DOWN: &str = "Alert router does not answer";
+const ROUTER_DOWN: &str = "Alert router does not deliver";
 
 #[test]
 #[ignore = "needs root and a Kubernetes node"]
