@@ -55,7 +55,7 @@ pub(crate) struct Holds<'a> {
     occasion: Occasion,
     /// Messages of this target, or about this group, make no sound, so no person has to be spared.
     is_silent: bool,
-    /// What holds each warning of the group, so that several share a message.
+    /// What holds each warning of the group, so that warnings make few sounds.
     of_warnings: Option<Hold>,
     /// What holds each reminder of the group.
     of_reminders: Option<Hold>,
@@ -88,7 +88,10 @@ impl<'a> Holds<'a> {
                 }
             }
             Occasion::Rises => {}
-            Occasion::Reminder => holds.of_reminders = rules::of_reminders(group, to.now, policy),
+            Occasion::Reminder => {
+                holds.of_reminders = rules::of_reminders(group, to.now, policy);
+                holds.of_warnings = rules::of_warning_reminder(group, delivery, policy);
+            }
         }
         holds
     }
@@ -100,7 +103,7 @@ impl<'a> Holds<'a> {
             Occasion::First => group.episode.opened_at,
             Occasion::Joins => alert.changed_at,
             Occasion::Rises => group.revisions.changed_at,
-            Occasion::Reminder => self.reminder_due_since(alert),
+            Occasion::Reminder => (group.reminder.due_since).unwrap_or(group.revisions.changed_at),
         };
         let since = since.max(alert.released_at);
 
@@ -114,23 +117,6 @@ impl<'a> Holds<'a> {
             hold: self.with_quiet_hours(hold, alert.severity, since),
             left_out_until,
         }
-    }
-
-    /// A group's reminder is due by its most severe alert. If that is held, a warning beside it
-    /// must not ring more often than it would alone.
-    fn reminder_due_since(&self, alert: &TrackedAlert) -> Timestamp {
-        let group = self.to.group;
-        let since = group
-            .reminder
-            .due_since
-            .unwrap_or(group.revisions.changed_at);
-        if alert.severity == Severity::Critical {
-            return since;
-        }
-
-        let interval = group.routing.warning_interval(self.to.policy);
-        let sent_at = self.to.delivery.sent_at.unwrap_or_default();
-        since.max(sent_at.after(interval - interval / 10))
     }
 
     /// When a message without a firing alert may be sent. Its alerts were resolved, or are known

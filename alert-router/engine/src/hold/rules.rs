@@ -69,6 +69,19 @@ pub(super) fn of_joining(delivery: &DeliveryState) -> Option<Hold> {
     Some(Hold::new(Reason::AfterMessage, until))
 }
 
+/// What holds the reminder of a warning. A group's reminder is due by its most severe alert. If
+/// that is held or has ended since, a warning beside it must not ring more often than it would
+/// alone.
+pub(super) fn of_warning_reminder(
+    group: &Group,
+    delivery: &DeliveryState,
+    policy: &Policy,
+) -> Option<Hold> {
+    let interval = group.routing.warning_interval(policy);
+    let until = delivery.sent_at?.after(interval - interval / 10);
+    Some(Hold::new(Reason::AfterMessage, until))
+}
+
 /// What holds a warning that fired before its target was added, so that all share one message.
 pub(super) fn of_new_target(group: &Group, target: &TargetState, policy: &Policy) -> Option<Hold> {
     if group.started_at() >= target.added_at {

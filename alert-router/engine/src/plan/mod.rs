@@ -475,6 +475,7 @@ fn seed(
     let [episode, revision] = [group.episode.number, revision].map(|number| number.to_string());
     // A group that was forgotten counts its episodes and revisions from the start again.
     let opened_at = group.episode.opened_at.0.to_string();
+    let is_about_news = matches!(kind, Kind::Escalated | Kind::Joined);
     let kind = format!("{kind:?}");
     let parts = [
         &target.0,
@@ -485,6 +486,13 @@ fn seed(
         &revision,
     ];
     // Alerts that were withheld may follow one by one, without another revision.
-    let withheld = delivery.withheld.iter().map(|key| &key.fingerprint);
-    hash(parts.into_iter().chain(withheld).map(String::as_str))
+    let mut parts = Vec::from_iter(parts.map(String::as_str));
+    parts.extend(delivery.withheld.iter().map(|key| &*key.fingerprint));
+    // So may an alert that is left out once more.
+    if is_about_news {
+        for key in &first.pending.left_out {
+            parts.extend(["without", &key.fingerprint]);
+        }
+    }
+    hash(parts)
 }

@@ -190,11 +190,12 @@ impl Content {
 /// The subject of a mail. One that rings names what is new, or else what fires now. Others keep the
 /// subject of the episode.
 fn subject(group: &Group, notification: &Notification, news: &[&TrackedAlert]) -> String {
+    // The subject of the episode may name an alert that this mail leaves out.
+    let is_whole = (notification.groups.iter()).all(|notified| notified.left_out.is_empty());
+    let is_alone = is_whole && describe::alert_count(group) == 1;
+
     match news {
-        _ if !group.episode.open
-            || !notification.announces()
-            || describe::alert_count(group) == 1 =>
-        {
+        _ if !group.episode.open || !notification.announces() || is_alone => {
             group.episode.subject.clone()
         }
         [] => describe::subject(group),

@@ -787,3 +787,65 @@ fn an_edit_before_a_critical_alert_does_not_let_infos_go_first() {
         &steps,
     );
 }
+
+fn hook(group: usize, flips: u8, left_out: u8, same_start: bool) -> Step {
+    Step::Hook {
+        group,
+        flips,
+        left_out,
+        truncated: 0,
+        same_start,
+    }
+}
+
+fn takes(target: usize) -> Step {
+    let answer = Answer::Takes;
+    Step::Ask { target, answer }
+}
+
+/// The critical alert is back with its old start, so it waits while the warning rings.
+#[test]
+fn the_subject_of_a_mail_names_its_warning_and_not_the_alert_that_is_held() {
+    let steps = [
+        hook(0, 4, 0, false),
+        Step::Wait { seconds: 5 },
+        takes(1),
+        hook(0, 6, 0, false),
+        hook(0, 4, 0, true),
+    ];
+    let inhibit_rules = in_circles();
+    run(
+        Policy {
+            inhibit_rules,
+            ..policy()
+        },
+        &steps,
+    );
+}
+
+/// A mail reader would show only the first of two mails with the same id.
+#[test]
+fn an_alert_that_was_left_out_twice_gets_a_message_with_an_id_of_its_own() {
+    let steps = [
+        hook(0, 46, 0, false),
+        hook(0, 133, 0, false),
+        Step::Silence { hours: 50 },
+        hook(0, 158, 16, false),
+        hook(1, 117, 0, false),
+        takes(0),
+        hook(1, 13, 0, false),
+        Step::Wait { seconds: 120 },
+        hook(1, 4, 0, false),
+        hook(0, 246, 16, false),
+        hook(1, 180, 0, false),
+        takes(0),
+    ];
+    let quiet_hours = QuietHours { from: 0, until: 0 };
+    run(
+        Policy {
+            quiet_hours,
+            ..policy()
+        },
+        &steps,
+    );
+}

@@ -293,3 +293,25 @@ fn a_maintenance_holds_its_alert_beside_one_that_the_quiet_hours_hold() {
         ["07:00 warning docs", "08:30 critical photos docs"]
     );
 }
+
+#[test]
+fn the_late_reminder_of_an_alert_that_has_ended_does_not_ring_for_a_warning_at_night() {
+    let beginning = [
+        Flip("fast"),
+        Outage(130),
+        Flip("tank"),
+        Flap("tank", 8),
+        Wait(130),
+    ];
+    let outage = [
+        Outage(700),
+        Flip("tank"),
+        Flap("tank", 2),
+        Wait(250),
+        Flap("tank", 4),
+    ];
+
+    let mut house = House::new(8, Routes::ToBoth);
+    house.is_checked = true;
+    house.play(&[beginning, outage].concat());
+}
