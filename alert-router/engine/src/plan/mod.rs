@@ -488,7 +488,7 @@ fn seed(
     // Alerts that were withheld may follow one by one, without another revision.
     let mut parts = Vec::from_iter(parts.map(String::as_str));
     parts.extend(delivery.withheld.iter().map(|key| &*key.fingerprint));
-    // So may an alert that is left out once more.
+    // A message that leaves an alert out must differ from the later one that names it.
     if is_about_news {
         for key in &first.pending.left_out {
             parts.extend(["without", &key.fingerprint]);
