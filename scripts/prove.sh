@@ -217,7 +217,7 @@ needs='dist/*_amd64.deb' step 'the packages on Debian 12' tests 'test(/^guest::i
 needs='dist/*_amd64.deb' step 'the setup of a monitoring host' tests 'test(/^monitoring_host::/) - test(compose::)' AT_ONCE=2
 needs='dist/*_amd64.deb dist/*.oci.tar' release_step 'Compose and the images in Docker' tests 'test(/^monitoring_host::compose::/)'
 needs='dist/*_amd64.deb ./.git' step 'ordinary life, three seeds of 30 events' ordinary_life
-needs='dist/*_amd64.deb GJALLARHORN_STACK' step 'ordinary life on a cluster, six seeds of 30 events' tests 'test(/^ordinary_life::cluster::long::/)' AT_ONCE=6
+needs='dist/*_amd64.deb GJALLARHORN_STACK' step 'ordinary life on a cluster, six seeds of 30 events' tests 'test(/^ordinary_life::cluster::long::/)' AT_ONCE=10
 needs='dist/*_amd64.deb' step 'faults right after setup' tests 'test(/^ordinary_life::/) - test(/^ordinary_life::(cluster::)?long::/)' AT_ONCE=3
 needs='dist/*_arm64.deb' release_step 'the packages on a Raspberry Pi' tests 'test(/^pi::install::/)'
 # Everything that has no step of its own, so that no ignored test is left out. The emulators and the longest waits are separate steps,
