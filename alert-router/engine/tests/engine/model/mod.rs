@@ -849,3 +849,26 @@ fn an_alert_that_was_left_out_twice_gets_a_message_with_an_id_of_its_own() {
         &steps,
     );
 }
+
+/// The line has the delay, its reason and the age of the data, and counts the other alerts.
+#[test]
+fn a_late_message_names_the_alerts_for_which_its_first_line_has_no_room() {
+    let later = Step::Ask {
+        target: 0,
+        answer: Answer::Later,
+    };
+    let steps = [
+        hook(1, 7, 0, false),
+        takes(0),
+        hook(0, 78, 64, false),
+        hook(1, 7, 0, false),
+        hook(1, 15, 0, false),
+        hook(3, 15, 0, false),
+        hook(3, 13, 0, false),
+        Step::Wait { seconds: 1000 },
+        takes(0),
+        Step::Wait { seconds: 4000 },
+        later,
+    ];
+    run(mail_after_discord(), &steps);
+}

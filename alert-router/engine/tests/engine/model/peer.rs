@@ -198,8 +198,8 @@ fn list(notification: &Notification, draft: &Draft) -> Option<String> {
 pub(super) fn first_sight(notification: &Notification, draft: &Draft) -> Vec<String> {
     match notification.kind {
         Kind::Digest(_) => vec![whole_text(notification, draft)],
-        // Two notes about its delay can leave a line no room for a second name.
-        _ if notification.possibly_repeated && draft.line().contains(" more (as of ") => {
+        // The notes about a delay can leave a line no room for a second name.
+        _ if draft.line().contains(" more (as of ") => {
             vec![whole_text(notification, draft)]
         }
         _ if notification.can.edit => vec![line(notification, draft)],

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use gjallarhorn_engine::event::Event;
-use gjallarhorn_engine::{Held, Notification, Outcome, Severity, Suppression, Why};
+use gjallarhorn_engine::{Held, Kind, Notification, Outcome, Severity, Suppression, Why};
 use proptest::prelude::*;
 
 use super::House;
@@ -14,6 +14,7 @@ use crate::model::histories::clock;
 use crate::support::{World, cases, critical, discord, hook, policy};
 
 /// A firing alert as `status` and its page show it.
+#[derive(Debug)]
 struct Shown {
     thing: String,
     severity: Severity,
@@ -54,7 +55,9 @@ impl House {
                 let is_held = one.hold.as_ref().is_some_and(|hold| {
                     let is_of_one_target = hold.why == Why::Batch || is_behind;
                     let lasts = hold.until.is_none_or(|until| until > self.now);
-                    lasts && hold.why != Why::Delivery && !is_of_one_target
+                    let is_awaited = notification.kind == Kind::Reminder
+                        && hold.text.ends_with("waits for its reminder");
+                    lasts && hold.why != Why::Delivery && !is_of_one_target && !is_awaited
                 });
                 !is_silenced && !is_held
             };
@@ -65,7 +68,7 @@ impl House {
             };
             assert!(
                 shown.is_empty() || loudest >= Some(needed),
-                "{} a held alert causes {notification:?}\n{}",
+                "{} a held alert causes {notification:?}\n{shown:?}\n{}",
                 clock(self.now),
                 self.text()
             );
@@ -314,4 +317,23 @@ fn the_late_reminder_of_an_alert_that_has_ended_does_not_ring_for_a_warning_at_n
     let mut house = House::new(8, Routes::ToBoth);
     house.is_checked = true;
     house.play(&[beginning, outage].concat());
+}
+
+#[test]
+fn an_alert_that_continues_another_is_held_only_until_its_reminder() {
+    let mut house = House::new(0, Routes::ToBoth);
+    house.is_checked = true;
+    house.play(&[
+        Flip("fast"),
+        Flip("usb"),
+        Flip("tank"),
+        Flap("fast", 3),
+        Silence("tank", 1),
+        Flip("tank"),
+        Flip("usb"),
+        Flip("tank"),
+        Mute("tank"),
+        Flap("fast", 2),
+        Unmute("tank"),
+    ]);
 }

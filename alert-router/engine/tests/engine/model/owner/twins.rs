@@ -68,11 +68,12 @@ proptest! {
     ) {
         // The second order of the same kind replaces the first, as a person expects.
         prop_assume!(std::mem::discriminant(&one) != std::mem::discriminant(&other));
-        // A start ends the alert about a failing target if no message waits, which is intended.
-        let has_outage = beginning.iter().any(|step| matches!(step, Step::Outage(_)));
-        prop_assume!(!has_outage || !matches!(between[..], [Step::Kill(_)]));
         let ordered = |first, second| {
-            play(hour, &[&beginning[..], &[first], &between, &[second]].concat())
+            let mut house = play(hour, &[&beginning[..], &[first], &between, &[second]].concat());
+            // A start or a reload ends the alert about a failing target if no message waits. That
+            // is intended, so only the sounds about things are compared.
+            house.sounds.retain(|sound| sound.is_digest || !sound.things.is_empty());
+            house
         };
 
         let forward = ordered(one, other);
