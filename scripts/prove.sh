@@ -83,7 +83,7 @@ properties() {
   say "PROPTEST_RNG_SEED=$seed"
   PROPTEST_RNG_SEED=$seed PROPTEST_CASES=20000 tests/rig/peers/conda.sh cargo-nextest nextest run --locked --workspace \
     --exclude=gjallarhorn-{rig,rig-firmware,suite,fuzz,xtask} --test-threads "$(nproc)" \
-    --target-dir "$GJALLARHORN_CACHE/properties" --config profile.dev.opt-level=1
+    --target-dir "$GJALLARHORN_CACHE/properties" --config profile.dev.opt-level=1 --config profile.dev.package.gjallarhorn-engine.opt-level=3
 }
 
 # Records the pool states on SUITE again and reads each of them. No source may be malformed or have an unknown layout. Restores the
