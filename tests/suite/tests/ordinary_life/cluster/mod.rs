@@ -75,7 +75,7 @@ mod long {
         let [down] = rings[..] else {
             anyhow::bail!("not one ring: {lines:#?}");
         };
-        ensure!(down.at < back_at && down.text.contains("does not see the alert router"));
+        ensure!(down.at < back_at && down.text.contains("The alert router is down"));
         let mut later = lines.iter().filter(|line| line.at > back_at);
         ensure!(later.any(|line| line.text.contains("has ended")));
         Ok(())
