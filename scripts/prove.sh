@@ -247,7 +247,7 @@ step 'the rules with Prometheus of Debian unstable' env GJALLARHORN_PEERS=newest
 step 'a quiet fortnight' tests 'test(/^fortnight::nothing_rings/)' GJALLARHORN_DAYS=14
 step '3,072 snapshots of restic' tests 'test(/^many_snapshots/)' GJALLARHORN_DOUBLINGS=8
 step 'coverage beside restic restore, 100 set-ups' tests 'test(/^restore::/)'
-step 'charts and backups on a Kubernetes API server' tests 'test(/^(charts|backup::kubernetes)::/) - test(/^charts::the_stack/)'
+step 'charts and backups on a Kubernetes API server' tests 'test(/^(charts|backup::kubernetes|installations::stack_values)::/) - test(/^charts::the_stack/)'
 needs=GJALLARHORN_STACK step 'our values for the stack on a Kubernetes API server' tests 'test(/^charts::the_stack/)'
 needs=$node step 'the rights of pods on a Kubernetes node' tests 'test(/^kubernetes::rights::/)'
 needs=$node release_step 'Helm on a Kubernetes node' tests 'test(/^kubernetes::(chart|disk_pressure|state)::/)'
