@@ -326,6 +326,9 @@ impl House {
             let Some(notification) = due else {
                 assert!(next.is_none_or(|at| at > self.now), "{}", self.text());
                 if self.is_checked {
+                    // The pages show the holds at the time of the last event. A real router gets
+                    // an event each minute with the Watchdog alert, which this house lacks.
+                    self.apply(&Event::Clock);
                     self.check_that_free_alerts_are_sent();
                 }
                 return next;

@@ -337,3 +337,23 @@ fn an_alert_that_continues_another_is_held_only_until_its_reminder() {
         Unmute("tank"),
     ]);
 }
+
+#[test]
+fn a_warning_waits_for_a_failing_target_when_the_quiet_hours_end() {
+    let night = [Flap("usb", 3), Wait(270), Outage(250), Wait(1)];
+    let fallback = [
+        Reload(Routes::MailAsFallback),
+        Flip("usb"),
+        Wait(22),
+        Flip("slow"),
+    ];
+
+    let mut house = House::new(0, Routes::ToBoth);
+    house.is_checked = true;
+    house.play(&[night, fallback].concat());
+    assert!(
+        house.text().contains("07:05:00 mail RING 🟠"),
+        "{}",
+        house.text()
+    );
+}
