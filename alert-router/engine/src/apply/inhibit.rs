@@ -408,7 +408,12 @@ impl TrackedAlert {
                     verdict.may_follow_cluster && self.severity < Severity::Critical;
                 let before_node =
                     may_precede_node.then_some((Wait::BeforeNode, self.fired_at().min(at)));
-                let others = before_node.into_iter().chain(waits.of(self));
+                // Its cause may have ended at this very time, and that wait goes on.
+                let begun = match self.cause {
+                    Cause::Wait(wait, since) if since == at => Some((wait, since)),
+                    _ => None,
+                };
+                let others = before_node.into_iter().chain(begun).chain(waits.of(self));
                 self.longest_wait((Wait::Arrived, at), others, at)
             }
             (None, None) => return false,

@@ -50,7 +50,12 @@ fn beginning(thing: &'static str) -> impl Strategy<Value = Vec<Step>> {
 /// A beginning, and two holds of its thing.
 fn two_holds() -> impl Strategy<Value = (Vec<Step>, Step, Step)> {
     let thing = prop::sample::select(vec!["tank", "photos", "docs", "root"]);
-    thing.prop_flat_map(|thing| (beginning(thing), hold(thing), hold(thing)))
+    let all = thing.prop_flat_map(|thing| (beginning(thing), hold(thing), hold(thing)));
+
+    // The second order of the same kind replaces the first, as a person expects.
+    all.prop_filter("two holds of one kind", |(_, one, other)| {
+        std::mem::discriminant(one) != std::mem::discriminant(other)
+    })
 }
 
 fn between() -> impl Strategy<Value = Vec<Step>> {
@@ -66,8 +71,6 @@ proptest! {
         (beginning, one, other) in two_holds(),
         between in between(),
     ) {
-        // The second order of the same kind replaces the first, as a person expects.
-        prop_assume!(std::mem::discriminant(&one) != std::mem::discriminant(&other));
         let ordered = |first, second| {
             let mut house = play(hour, &[&beginning[..], &[first], &between, &[second]].concat());
             // A start or a reload ends the alert about a failing target if no message waits. That
@@ -117,4 +120,16 @@ proptest! {
         let killed = play(hour, &with_kill);
         prop_assert_eq!(heard(&plain), heard(&killed), "{}\n\n{}", plain.text(), killed.text());
     }
+}
+
+#[test]
+fn a_start_in_the_moment_in_which_a_cause_ends_does_not_shorten_the_wait_of_its_effect() {
+    use Step::{Flip, Kill, Maintenance, Wait};
+    let beginning = [Flip("slow"), Flip("tank"), Wait(2), Maintenance("tank", 0)];
+    let changes = ["slow", "usb", "tank", "usb", "slow"].map(Flip);
+    let steps = [&beginning[..], &changes, &[Wait(1)]].concat();
+
+    let plain = play(7, &steps);
+    let killed = play(7, &[&steps[..], &[Kill(0)]].concat());
+    assert_eq!(heard(&plain), heard(&killed), "{}", killed.text());
 }
