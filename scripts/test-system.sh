@@ -18,7 +18,7 @@ step() { # NAME COMMAND...
 
 # `set -e` has no effect in the functions of the steps, so commands are joined with &&.
 rules() {
-  # The files about ZFS take longest. If they came last, one core would be idle at the end.
+  # The order is reversed, because a slow file about ZFS would come last and leave the other cores idle.
   tests/rig/peers/peer.sh promtool check rules --lint-fatal rules/essential/*.yaml rules/house/*.yaml rules/optional/*.yaml rules/plain/*/*.yaml &&
     printf '%s\n' rules/tests/*.yaml | tac | xargs -P "$(nproc)" -n 1 tests/rig/peers/peer.sh promtool test rules &&
     deploy/alertmanager/test.sh
